@@ -65,12 +65,12 @@ public final class ErrorNames {
     /// How many similar names an error message lists.
     private static final int SIMILAR_MAX = 3;
 
-    /// Names that begin with fewer equal letters are not similar.
+    /// The minimum length of the common prefix of similar names.
     private static final int COMMON_START_MIN = 5;
 
     private ErrorNames() {}
 
-    /// The name as Kafka writes it, also for `not-enough-replicas`.
+    /// Normalizes an error name to Kafka's spelling. Also accepts `not-enough-replicas`.
     ///
     /// @throws FaultSyntaxException when Kafka has no such error
     static String nameOf(String text) {

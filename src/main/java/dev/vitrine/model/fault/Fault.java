@@ -16,8 +16,8 @@ import java.util.function.IntFunction;
 /// A fault or a repair. Lessons, `serve`, the buttons and recordings all use its [#text]; [#parse]
 /// reads it back.
 ///
-/// Each record says here all that there is to know about it but its effect: `src/docs/CHANGING.md`
-/// has the steps that add one.
+/// Each record declares all properties of its fault here, except for the effect.
+/// `src/docs/CHANGING.md` explains how to add a fault.
 public sealed interface Fault {
     /// The highest node number that a fault may name.
     int NODE_MAX = 99;
@@ -28,38 +28,38 @@ public sealed interface Fault {
     /// How far a node's clock may be off: a day.
     long SKEW_MS_MAX = 86_400_000;
 
-    /// Something that happens to one node: its process, its clock or its disk.
+    /// A fault or repair of one node: its process, its clock or its disk.
     sealed interface OfNode extends Fault {
         int node();
     }
 
-    /// Something that ends, starts, pauses or resumes a node's process.
+    /// A fault or repair that ends, starts, pauses or resumes a node's process.
     sealed interface OfProcess extends OfNode {}
 
-    /// Something that happens to a node's disk or clock. If it lasts, it outlives the process.
+    /// A fault or repair of a node's disk or clock. A lasting fault outlives the process.
     sealed interface OfMachine extends OfNode {
-        /// Whether the node's process may end because of it, sooner or later.
+        /// Whether this fault may end the node's process, at once or later.
         boolean mayEndProcess();
 
-        /// Whether it ends or replaces a fault of the same node that is in effect.
+        /// Whether this fault ends or replaces an earlier fault that is in effect on the same node.
         default boolean ends(OfMachine earlier) {
             return earlier.getClass() == getClass() || equals(earlier.end());
         }
     }
 
-    /// Something that happens to the frames on some links, until it is repaired.
+    /// A fault that affects the frames on some links until it is repaired, or such a repair.
     sealed interface OfLinks extends Fault {}
 
-    /// Something that happens to one frame that is held.
+    /// An action on one held frame.
     sealed interface OfFrame extends Fault {}
 
-    /// Its words, what people read about it, and what ends it.
+    /// The fault's command text, its messages for the user, and its repair.
     ///
-    /// @param names what a node is called: `broker 2`
+    /// @param names returns the display name of a node: `broker 2`
     FaultDescription description(IntFunction<Message> names);
 
-    /// How a sentence names it when it does harm. Null for a repair, and for what happens to one
-    /// frame.
+    /// The phrases that name this fault as the cause of a harm. Null for a repair, and for an
+    /// action on one frame.
     default @Nullable FaultCause asCause(IntFunction<Message> names) {
         return description(names).cause();
     }
@@ -211,7 +211,7 @@ public sealed interface Fault {
                             undone);
         }
 
-        /// How far a clock is off, either way, to the millisecond: `250 ms`, `5 s`, `24 h`.
+        /// Formats the absolute value of a clock skew without rounding: `250 ms`, `5 s`, `24 h`.
         public static Message duration(long skewMs) {
             long ms = Math.abs(skewMs);
             if (ms % 3_600_000 == 0) {
@@ -361,10 +361,11 @@ public sealed interface Fault {
         }
     }
 
-    /// Delays frames. Those of one connection stay in order.
+    /// Delays frames. The frames of one connection stay in order.
     ///
     /// @param msMin the shortest delay
-    /// @param msMax the longest delay; each frame gets a random one between them. 0 ends the delay
+    /// @param msMax the longest delay; each frame gets a random delay between the two. 0 ends the
+    ///   fault
     record Delay(Route route, int msMin, int msMax) implements OfLinks {
         @Override
         public FaultDescription description(IntFunction<Message> names) {
@@ -391,7 +392,7 @@ public sealed interface Fault {
         }
     }
 
-    /// Loses frames, each with its connection: to both ends it looks like a connection that broke.
+    /// Drops frames, each with its connection. Both ends see a broken connection.
     record Drop(Route route) implements OfLinks {
         @Override
         public FaultDescription description(IntFunction<Message> names) {
@@ -408,8 +409,8 @@ public sealed interface Fault {
         }
     }
 
-    /// Makes brokers answer requests of clients with a chosen error, instead of handling them. It
-    /// replaces an earlier one of the same route.
+    /// Makes brokers answer requests of clients with an injected error, instead of handling them.
+    /// It replaces an earlier injected error on the same route.
     ///
     /// @param route names an API, and leads from clients to the broker listener
     /// @param error one of [ErrorNames#ALL]
@@ -418,12 +419,12 @@ public sealed interface Fault {
         public static final int ALWAYS = -1;
         public static final int TIMES_MAX = 1_000;
 
-        /// Whether it ends by itself.
+        /// Whether the fault ends by itself after a number of requests.
         public boolean isCounted() {
             return times > 0;
         }
 
-        /// What ends it. A driver reports that after the last request has failed.
+        /// The repair that ends this fault. A driver reports it after the last request has failed.
         public Fail ended() {
             return new Fail(route, error, 0);
         }
@@ -456,7 +457,7 @@ public sealed interface Fault {
         }
     }
 
-    /// Ends cuts, delays, drops and chosen errors between two ends, both ways; on all links when
+    /// Ends cuts, delays, drops and injected errors between two ends, both ways; on all links when
     /// both ends are [LinkEnd#ANY]. A fault that also affects other links stays.
     record Heal(LinkEnd from, LinkEnd to) implements OfLinks {
         public static final Heal ALL = new Heal(LinkEnd.ANY, LinkEnd.ANY);
@@ -607,7 +608,7 @@ public sealed interface Fault {
         return new FaultReader(words).read();
     }
 
-    /// The words that a fault may begin with.
+    /// The verbs with which the text of a fault may begin.
     static List<String> verbs() {
         return Arrays.stream(FaultVerb.values()).map(FaultVerb::text).toList();
     }

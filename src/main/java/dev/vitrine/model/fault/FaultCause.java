@@ -2,19 +2,20 @@ package dev.vitrine.model.fault;
 
 import dev.vitrine.support.text.Message;
 
-/// How a sentence names a fault that does harm, and the label of the button that ends it.
+/// The phrases that name a fault as the cause of a harm, and the label of the button that ends the
+/// fault.
 ///
-/// @param text follows "because", while the fault lasts
-/// @param past the same after it has ended
-/// @param repair empty if nothing ends it
+/// @param text the clause after "because", while the fault lasts
+/// @param past that clause after the fault has ended
+/// @param repair the button's label; empty if nothing ends the fault
 public record FaultCause(Message text, Message past, Message repair) {
 
-    /// A fault of links that one button ends.
+    /// The cause for a link fault, with the general button label.
     static FaultCause ofLinks(Message text, Message past) {
         return new FaultCause(text, past, Message.of("End this fault"));
     }
 
-    /// The cuts between a node and all others.
+    /// The cause for a node that is cut off from all others.
     public static FaultCause ofCutOff(Message name) {
         return new FaultCause(
                 Message.of("%s {2$is|are} cut off", name, 1),
@@ -22,7 +23,8 @@ public record FaultCause(Message text, Message past, Message repair) {
                 Message.of("Reconnect %s", name));
     }
 
-    /// The same state of several nodes. The texts of one node have its name and the number 1.
+    /// Returns this cause for several nodes in the same state. The templates must take a name and a
+    /// count, which is 1 for a single node.
     public FaultCause ofAll(Message names, int count) {
         return new FaultCause(
                 Message.of(text.template(), names, count),

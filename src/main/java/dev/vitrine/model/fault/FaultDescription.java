@@ -4,16 +4,17 @@ import dev.vitrine.support.text.Message;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a [Fault] is called, what people read about it, and what ends it.
+/// The command text of a [Fault], its messages for the user, and its repair.
 ///
 /// @param text the fault as lessons and `serve` write it: `slow-disk 2 50`
-/// @param sentence what happens, for people, without capital letter and full stop
-/// @param cause how a sentence names it when it does harm; null for a repair and for one frame
-/// @param isRepair whether it makes something better
-/// @param end ends the fault; null when nothing does, or when it is a repair
-/// @param undone what is true again after the user has undone it: `broker 2 runs again`; empty when
-///   it cannot be undone
-/// @param hasOwnEvent whether nodes report it by an event of its own, which the log of activity
+/// @param sentence describes the effect to the user, without capital letter and full stop
+/// @param cause the phrases that name the fault as the cause of a harm; null for a repair and for
+///   an action on one frame
+/// @param isRepair whether this is a repair and not a fault
+/// @param end the repair that ends the fault; null if there is none, or if this is a repair
+/// @param undone describes the state after an undo: `broker 2 runs again`; empty if the fault
+///   cannot be undone
+/// @param hasOwnEvent whether nodes report the fault with a dedicated event, which the activity log
 ///   shows instead of the sentence
 public record FaultDescription(
         String text,
@@ -25,7 +26,7 @@ public record FaultDescription(
         boolean hasOwnEvent) {
     static final Message LINKS_UNDONE = Message.of("the network faults are as before");
 
-    /// A fault that lasts until another one ends it.
+    /// Describes a fault that lasts until a repair ends it.
     static FaultDescription lasts(
             FaultVerb verb,
             Object operands,
@@ -37,9 +38,9 @@ public record FaultDescription(
                 verb.text(operands), sentence, cause, false, end, undone, false);
     }
 
-    /// A fault that happens once and cannot be undone.
+    /// Describes a fault that happens once and cannot be undone.
     ///
-    /// @param cause follows "because"
+    /// @param cause the clause after "because"
     static FaultDescription happens(
             FaultVerb verb, Object operands, Message sentence, Message cause) {
         return new FaultDescription(
@@ -52,15 +53,16 @@ public record FaultDescription(
                 false);
     }
 
-    /// What the user does to one frame. Its result is seen at once.
+    /// Describes a user's action on one frame. It has no cause phrases, because its result is
+    /// visible at once.
     static FaultDescription ofFrame(FaultVerb verb, Object operands, Message sentence) {
         return new FaultDescription(
                 verb.text(operands), sentence, null, false, null, Message.EMPTY, false);
     }
 
-    /// A repair.
+    /// Describes a repair.
     ///
-    /// @param undone empty when it cannot be undone
+    /// @param undone empty if the repair cannot be undone
     static FaultDescription repairs(
             FaultVerb verb, Object operands, Message sentence, Message undone) {
         return new FaultDescription(verb.text(operands), sentence, null, true, null, undone, false);

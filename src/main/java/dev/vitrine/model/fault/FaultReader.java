@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Reads one fault as lessons and `serve` write it.
+/// Parses the text of one fault, as lessons and `serve` write it.
 final class FaultReader {
     /// The topic names that Kafka allows.
     private static final Pattern TOPIC = Pattern.compile("[a-zA-Z0-9._-]+");

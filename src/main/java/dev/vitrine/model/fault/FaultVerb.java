@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.Function;
 
-/// The first word of a fault, and how the words after it are read. Recordings and lessons contain
-/// these words: a released one never changes.
+/// The first word of a fault's text, with the parser for its operands. Recordings and lessons
+/// contain these verbs, so a released verb never changes.
 public enum FaultVerb {
     KILL(
             "kill 2",
@@ -114,8 +114,8 @@ public enum FaultVerb {
             Operands.ROUTE,
             FaultReader::swallow);
 
-    /// What stands after a verb. Lessons may write expressions there, and need to know which words
-    /// can be one.
+    /// The kinds of operands after a verb. Lessons may write expressions there, and need to know
+    /// which operands can be expressions.
     public enum Operands {
         /// `2`
         NODE,
@@ -162,7 +162,7 @@ public enum FaultVerb {
         this.reader = reader;
     }
 
-    /// The verb that is written like this; null when there is none.
+    /// The verb with this text; null if there is none.
     public static @Nullable FaultVerb of(String text) {
         for (FaultVerb verb : values()) {
             if (verb.text.equals(text)) {
@@ -172,7 +172,7 @@ public enum FaultVerb {
         return null;
     }
 
-    /// As lessons write it: `slow-disk`.
+    /// The verb as lessons write it: `slow-disk`.
     public String text() {
         return text;
     }
@@ -182,7 +182,8 @@ public enum FaultVerb {
         return example;
     }
 
-    /// What the example does, for `scenarios/REFERENCE.md` and for the help of `serve`.
+    /// Describes the effect of the example, for `scenarios/REFERENCE.md` and for the help of
+    /// `serve`.
     public String help() {
         return help;
     }
@@ -191,7 +192,7 @@ public enum FaultVerb {
         return operands;
     }
 
-    /// It with what stands after it.
+    /// The verb followed by its operands.
     String text(Object after) {
         return (text + " " + after).strip();
     }

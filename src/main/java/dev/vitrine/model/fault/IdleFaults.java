@@ -9,9 +9,9 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Finds a fault that can do nothing, because no frame ever takes its route.
+/// Detects faults that have no effect, because no frame ever takes their route.
 ///
-/// [Fault#parse] does not ask here: a recording with such a fault must stay readable.
+/// [Fault#parse] does not use this check: a recording with such a fault must stay readable.
 public record IdleFaults(IntPredicate isBroker, IntPredicate isController) {
     /// For a cluster whose nodes are not known yet.
     public static final IdleFaults ANY_ROLES = new IdleFaults(_ -> true, _ -> true);
@@ -25,7 +25,7 @@ public record IdleFaults(IntPredicate isBroker, IntPredicate isController) {
                     STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE UNREGISTER_CONTROLLER
                     """);
 
-    /// Only nodes send these, and only to controllers.
+    /// The APIs that only nodes send, and only to controllers.
     private static final Set<String> ONLY_TO_CONTROLLERS =
             names(
                     """
@@ -43,7 +43,7 @@ public record IdleFaults(IntPredicate isBroker, IntPredicate isController) {
                     DESCRIBE_QUORUM UPDATE_FEATURES DESCRIBE_CLUSTER UNREGISTER_BROKER
                     """);
 
-    /// All that a broker sends to the broker listener of another.
+    /// All APIs that a broker sends to the broker listener of another broker.
     private static final Set<String> BETWEEN_BROKERS =
             names(
                     """
@@ -66,8 +66,8 @@ public record IdleFaults(IntPredicate isBroker, IntPredicate isController) {
                 : !ONLY_TO_CONTROLLERS.contains(api) && !NOT_SERVED.contains(api);
     }
 
-    /// Why a fault can do nothing, and what to write instead. Empty for any other fault, and for
-    /// each repair.
+    /// Explains why a fault has no effect, and how to correct it. Empty for any other fault, and
+    /// for each repair.
     public Optional<Message> why(Fault fault) {
         Optional<Message> reason =
                 switch (fault) {
@@ -82,7 +82,7 @@ public record IdleFaults(IntPredicate isBroker, IntPredicate isController) {
         return reason.map(it -> Message.of("this fault would do nothing: %s", it));
     }
 
-    /// @param meansAnswers whether the route also has the answers that travel in its direction
+    /// @param meansAnswers whether the route also covers the responses that travel in its direction
     private Optional<Message> why(Route route, boolean meansAnswers) {
         List<Request> requests =
                 Stream.of(
@@ -128,7 +128,8 @@ public record IdleFaults(IntPredicate isBroker, IntPredicate isController) {
                                 api));
     }
 
-    /// A route without an API or a listener has the frames of both listeners.
+    /// Reports a route whose target node lacks the needed role, broker or controller. A route
+    /// without an API or a listener covers both listeners, so it always passes.
     private Optional<Message> ofRoles(Route route, List<Request> requests) {
         IntPredicate listens = route.toController() ? isController : isBroker;
         Predicate<Request> arrives =

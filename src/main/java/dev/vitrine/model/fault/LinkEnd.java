@@ -14,13 +14,14 @@ import java.util.regex.Pattern;
 /// @param node the node's number; 0 for any end, -1 for clients, as in events
 /// @param client the id of one client; empty for all clients, and for nodes
 public record LinkEnd(int node, String client) {
-    /// All that are not nodes: producers, consumers, tools.
+    /// All clients: producers, consumers and tools.
     public static final LinkEnd CLIENTS = new LinkEnd(-1, "");
 
     /// All nodes and clients.
     public static final LinkEnd ANY = new LinkEnd(0, "");
 
-    /// A client id that can be written as one word. Other signs of ASCII have a meaning in a fault.
+    /// A client id that can be written as one word. Other ASCII characters have a meaning in the
+    /// syntax of faults.
     private static final Pattern NAME =
             Pattern.compile("[a-zA-Z0-9._\\-[^\\p{ASCII}\\p{Z}\\p{Cc}]]+");
 
@@ -81,7 +82,7 @@ public record LinkEnd(int node, String client) {
                 || (node == other.node && (client.isEmpty() || client.equals(other.client)));
     }
 
-    /// What people read: `broker 2`, `clients`, `checkout`.
+    /// The display name: `broker 2`, `clients`, `checkout`.
     Message description(IntFunction<Message> names) {
         if (equals(ANY)) {
             return Message.of("anyone");
@@ -92,7 +93,7 @@ public record LinkEnd(int node, String client) {
         return isClient() ? Message.plain(text()) : names.apply(node);
     }
 
-    /// As lessons write it.
+    /// The end as lessons write it.
     public String text() {
         if (!client.isEmpty()) {
             return client;

@@ -21,10 +21,11 @@ public record Links(
     /// How many faults of each kind can be in effect.
     public static final int FAULTS_MAX = 1_000;
 
-    /// A chosen error, and how many requests have got it if it is counted.
+    /// An injected error, and the number of requests that have got it. Only errors with a limit are
+    /// counted.
     public record Failing(Fault.Fail fault, int used) {}
 
-    /// Whether frames pass at once, apart from cuts.
+    /// Whether no hold, delay or drop is in effect. Ignores cuts and injected errors.
     public boolean letAllPass() {
         return holds.isEmpty() && delays.isEmpty() && drops.isEmpty();
     }
@@ -39,9 +40,9 @@ public record Links(
         return List.copyOf(all);
     }
 
-    /// With any fault or repair of links.
+    /// Returns the state after any link fault or repair.
     ///
-    /// @throws IllegalStateException with one sentence when there are too many
+    /// @throws IllegalStateException with one sentence when there are too many faults
     public Links with(Fault.OfLinks fault) {
         return switch (fault) {
             case Fault.Cut cut -> with(cut);
@@ -54,33 +55,33 @@ public record Links(
         };
     }
 
-    /// @throws IllegalStateException with one sentence when there are too many
+    /// @throws IllegalStateException with one sentence when there are too many cuts
     public Links with(Fault.Cut cut) {
         return new Links(added(cuts, cut), holds, delays, drops, fails);
     }
 
-    /// @throws IllegalStateException with one sentence when there are too many
+    /// @throws IllegalStateException with one sentence when there are too many holds
     public Links with(Fault.Hold hold) {
         return new Links(cuts, added(holds, hold), delays, drops, fails);
     }
 
     /// Replaces a delay of the same route.
     ///
-    /// @throws IllegalStateException with one sentence when there are too many
+    /// @throws IllegalStateException with one sentence when there are too many delays
     public Links with(Fault.Delay delay) {
         List<Fault.Delay> others = without(delays, each -> each.route().equals(delay.route()));
         return new Links(
                 cuts, holds, delay.msMax() == 0 ? others : added(others, delay), drops, fails);
     }
 
-    /// @throws IllegalStateException with one sentence when there are too many
+    /// @throws IllegalStateException with one sentence when there are too many drops
     public Links with(Fault.Drop drop) {
         return new Links(cuts, holds, delays, added(drops, drop), fails);
     }
 
-    /// Replaces a chosen error of the same route.
+    /// Replaces an injected error of the same route.
     ///
-    /// @throws IllegalStateException with one sentence when there are too many
+    /// @throws IllegalStateException with one sentence when there are too many injected errors
     public Links with(Fault.Fail fail) {
         List<Failing> others = without(fails, each -> each.fault().route().equals(fail.route()));
         return new Links(
@@ -91,7 +92,7 @@ public record Links(
                 fail.times() == 0 ? others : added(others, new Failing(fail, 0)));
     }
 
-    /// Counts a request that got a chosen error. The last one ends the fault.
+    /// Counts a request that got an injected error. The fault ends when its limit is reached.
     public Links afterFailure(Fault.Fail fail) {
         if (!fail.isCounted()) {
             return this;
@@ -107,7 +108,7 @@ public record Links(
         return new Links(cuts, holds, delays, drops, counted);
     }
 
-    /// Without the cuts, delays, drops and chosen errors that a repair ends.
+    /// Removes the cuts, delays, drops and injected errors that the repair ends.
     public Links with(Fault.Heal heal) {
         Route there = Route.of(heal.from(), heal.to());
         Route back = Route.of(heal.to(), heal.from());
@@ -124,7 +125,8 @@ public record Links(
                 without(fails, each -> isHealed.test(each.fault().route())));
     }
 
-    /// Without the hold of this route; when there is none, without those of parts of the route.
+    /// Removes the hold of exactly this route. If there is none, removes all holds that the route
+    /// includes.
     public Links with(Fault.Release release) {
         Fault.Hold just = new Fault.Hold(release.route());
         return new Links(
@@ -188,7 +190,7 @@ public record Links(
         return List.copyOf(all);
     }
 
-    /// Whether the way from one end to the other is cut. A node always reaches itself.
+    /// Whether the link is cut in this direction. A node always reaches itself.
     public boolean isCut(LinkEnd from, LinkEnd to) {
         for (Fault.Cut cut : cuts) {
             if (Route.of(cut.from(), cut.to()).isBetween(from, to)
@@ -199,7 +201,8 @@ public record Links(
         return false;
     }
 
-    /// Whether a request from one end to the other is held, or the answer to it.
+    /// Whether a request from `asker` to `asked` is held. With `isAnswer`, whether its response is
+    /// held.
     public boolean isHeld(
             int apiKey, LinkEnd asker, LinkEnd asked, boolean atController, boolean isAnswer) {
         for (Fault.Hold hold : holds) {
@@ -242,7 +245,7 @@ public record Links(
         return null;
     }
 
-    /// The newest chosen error for a request to a broker; null when there is none.
+    /// The newest injected error for a request to a broker; null when there is none.
     public Fault.@Nullable Fail fail(int apiKey, LinkEnd from, LinkEnd to) {
         for (Failing each : fails.reversed()) {
             if (each.fault().route().covers(apiKey, from, to, false)) {

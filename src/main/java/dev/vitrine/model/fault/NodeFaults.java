@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// The faults of a node's disk and clock that are in effect. They outlive the node's process.
 ///
-/// @param lasting those that wait for their repair, the oldest first
+/// @param lasting the faults that last until a repair, the oldest first
 /// @param wiped whether the disk was wiped after the process ended
 public record NodeFaults(List<Fault.OfMachine> lasting, boolean wiped) {
     public static final NodeFaults NONE = new NodeFaults(List.of(), false);
@@ -24,7 +24,7 @@ public record NodeFaults(List<Fault.OfMachine> lasting, boolean wiped) {
         return new NodeFaults(now, wiped || fault instanceof Fault.Wipe);
     }
 
-    /// After the node has started again, with what its disk holds.
+    /// The state after the node has started again: the lasting faults stay, and `wiped` is reset.
     public NodeFaults afterStart() {
         return new NodeFaults(lasting, false);
     }

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/// The frames from one end to another, of one API or of all.
+/// Selects the frames from one link end to another, of one API or of all.
 ///
 /// @param api Kafka's name in upper case, `FETCH`; empty for all
-/// @param toController whether it includes only frames to the controller listener. Otherwise it
-///   includes only frames to the broker listener when it names an API, because voters fetch the
-///   metadata log from the controller listener; without an API it includes both.
-/// @param partition `orders-0`, if it is only the part of a follower's fetches that asks for this
-///   partition. Such a route includes no whole frame. Otherwise empty
+/// @param toController whether the route includes only frames to the controller listener. If false,
+///   a route with an API includes only frames to the broker listener, because voters fetch the
+///   metadata log from the controller listener. A route without an API then includes both.
+/// @param partition a name such as `orders-0`, if the route is only the part of a follower's
+///   fetches that asks for this partition. Such a route includes no whole frame. Otherwise empty
 public record Route(String api, LinkEnd from, LinkEnd to, boolean toController, String partition) {
     /// All frames on all links.
     public static final Route ALL = new Route("", LinkEnd.ANY, LinkEnd.ANY, false);
@@ -29,7 +29,7 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController, 
         this(api, from, to, toController, "");
     }
 
-    /// What a follower fetches of one partition from its leader.
+    /// The route of a follower's fetches of one partition from its leader.
     public static Route ofCopies(int follower, int leader, String partition) {
         return new Route("FETCH", LinkEnd.of(follower), LinkEnd.of(leader), false, partition);
     }
@@ -39,9 +39,9 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController, 
         return new Route("", from, to, false);
     }
 
-    /// The routes by which a chosen error can name a client's request to a broker.
+    /// All routes on which an injected error would affect this request of a client to a broker.
     ///
-    /// @param api in any spelling; no route has an API that Kafka does not know
+    /// @param api in any spelling; the result is empty for an API that Kafka does not know
     public static List<Route> ofRequest(String api, LinkEnd client, int broker) {
         List<Route> routes = new ArrayList<>();
         if (RequestNames.isApi(api)) {
@@ -109,7 +109,8 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController, 
         return end.includes(other) || other.includes(end);
     }
 
-    /// What people read about its frames: `FETCH from broker 2 to broker 1`, `every request`.
+    /// Describes the route's frames to the user: `FETCH from broker 2 to broker 1`, `every
+    /// request`.
     Message description(IntFunction<Message> names) {
         if (!partition.isEmpty()) {
             return Message.of(
@@ -137,12 +138,12 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController, 
                 values.toArray());
     }
 
-    /// As [#text], but with both ends for [#ALL] too.
+    /// Returns [#text], but `any->any` instead of the empty text of [#ALL].
     String link() {
         return equals(ALL) ? "any->any" : text();
     }
 
-    /// As lessons write it: `FETCH 2->1 controller`; empty for [#ALL].
+    /// The route as lessons write it: `FETCH 2->1 controller`; empty for [#ALL].
     String text() {
         if (equals(ALL)) {
             return "";

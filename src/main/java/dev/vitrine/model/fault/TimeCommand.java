@@ -19,13 +19,13 @@ public sealed interface TimeCommand {
     /// @param slowdown how many real seconds a second of the cluster takes, 1 to [#SLOWDOWN_MAX]
     record SlowDown(int slowdown) implements TimeCommand {}
 
-    /// Lets one thing happen while the time is paused.
+    /// Advances the paused cluster until a node reports the next event.
     record Step() implements TimeCommand {}
 
-    /// Resumes the time, and pauses it when something of a kind happens.
+    /// Resumes the time, and pauses it again when the goal occurs.
     record RunTo(Goal goal) implements TimeCommand {}
 
-    /// What the time can run to.
+    /// The kinds of events at which the time can pause again.
     enum Goal {
         /// A node becomes the leader of a partition, or of the metadata quorum.
         ELECTION,
@@ -36,7 +36,7 @@ public sealed interface TimeCommand {
         /// A broker receives a Produce request.
         PRODUCE;
 
-        /// `in-sync`
+        /// The goal as commands write it: `in-sync`.
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }

@@ -33,7 +33,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The quorum, the causes, the checks and the metrics.
+/// Combines the folds that compute a snapshot's diagnostics: quorum, causes, episodes, incidents,
+/// invariants and metrics.
 final class DiagnosticsFold implements Copyable {
     private final QuorumFold quorum = new QuorumFold();
     private final SettingsFold settings = new SettingsFold();
@@ -98,7 +99,7 @@ final class DiagnosticsFold implements Copyable {
 
     /// Checks the invariants, after [#apply].
     void check(Event event) {
-        // The answers of a poll come from different moments.
+        // Skip a watched cluster: the responses of one poll come from different moments.
         if (observation == null) {
             checks.apply(event);
         }
@@ -159,7 +160,8 @@ final class DiagnosticsFold implements Copyable {
         return view;
     }
 
-    /// Old commits beside new log ends would look like a growing lag.
+    /// The groups whose committed offsets are up to date. In a watched cluster, stale commits
+    /// beside new log end offsets would look like a growing lag.
     private List<GroupView> currentGroups() {
         Observation seen = observation;
         return seen == null

@@ -28,10 +28,10 @@ import java.util.zip.InflaterInputStream;
 public final class Keyframe<F extends Copyable> {
     private static final String JDK_LISTS = "java.util.ImmutableCollections$";
 
-    /// An estimate for a shared object with its texts and lists.
+    /// The estimated size of a shared object, with its strings and lists.
     private static final int SHARED_BYTES = 100;
 
-    /// Compressed.
+    /// The serialized fold, compressed.
     private final byte[] bytes;
 
     private final long copiedBytes;
@@ -43,8 +43,8 @@ public final class Keyframe<F extends Copyable> {
         this.shared = shared;
     }
 
-    /// About how many bytes of memory it holds. Shared objects count, because the fold soon drops
-    /// most of them.
+    /// The estimated memory use in bytes. Shared objects count, because the fold soon drops most of
+    /// them.
     public long size() {
         return bytes.length + (long) SHARED_BYTES * shared.size();
     }
@@ -54,7 +54,7 @@ public final class Keyframe<F extends Copyable> {
         return copiedBytes;
     }
 
-    /// Copies a fold. Nobody may use it meanwhile.
+    /// Copies a fold. No other thread may use the fold meanwhile.
     public static <F extends Copyable> Keyframe<F> of(F fold) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Deflater deflater = new Deflater(Deflater.BEST_SPEED)) {

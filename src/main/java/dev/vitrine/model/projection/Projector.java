@@ -50,7 +50,8 @@ import java.util.function.Consumer;
 /// Owned by one thread. [#apply] costs a look-up or two. [#snapshot] rebuilds only what changed
 /// since the last call, and is meant to be called once for each frame.
 public final class Projector implements Copyable {
-    /// [#forFindings] skips the traffic between nodes, but its folds must see time pass.
+    /// [#forFindings] skips the traffic between nodes for at most this long, because its folds must
+    /// see time pass.
     private static final long SKIPPED_MS_MAX = 100;
 
     private final ActivityLog activity = new ActivityLog();
@@ -85,8 +86,8 @@ public final class Projector implements Copyable {
     private boolean isInOrder = true;
     private boolean isForPictures = true;
 
-    /// A projector whose snapshots have only what findings need. It keeps no requests, and checks
-    /// no invariants.
+    /// Creates a projector whose snapshots have only the data that findings need. It keeps no
+    /// requests, and checks no invariants.
     public static Projector forFindings() {
         Projector projector = new Projector();
         projector.isForPictures = false;
@@ -98,7 +99,7 @@ public final class Projector implements Copyable {
         apply(event, _ -> {});
     }
 
-    /// @param onRefusal gets each refusal that the activity list gets
+    /// @param onRefusal callback for each refusal that is added to the activity list
     public void apply(Event emitted, Consumer<Refusal> onRefusal) {
         events++;
         atMs = Math.max(atMs, emitted.atMs());
@@ -381,7 +382,7 @@ public final class Projector implements Copyable {
                 refusal.text());
     }
 
-    /// The last refusal that the activity list got; null before the first.
+    /// The last refusal that was added to the activity list; null before the first.
     public @Nullable Refusal newestRefusal() {
         return newestRefusal;
     }
@@ -433,7 +434,7 @@ public final class Projector implements Copyable {
                         atMs));
     }
 
-    /// The named partitions that exist.
+    /// Returns those of the named partitions that exist.
     private List<TopicPartition> known(Map<String, List<Integer>> named) {
         List<TopicPartition> known = new ArrayList<>();
         named.forEach((topic, numbers) -> {

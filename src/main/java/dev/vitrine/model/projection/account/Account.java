@@ -15,26 +15,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Tells what a client has declared, done and got, and when.
+/// Builds the account of a client: a short report of its declared settings, its requests, their
+/// results and their times.
 public final class Account {
     public static final int LINES_MAX = 14;
 
-    /// A client needs a connection for its first question, one for its coordinator, and one or two
-    /// for each broker.
+    /// More connections per node are unusual. A client needs one connection to bootstrap, one for
+    /// its coordinator, and one or two for each broker.
     private static final int USUAL_CONNECTIONS_PER_NODE = 6;
 
-    /// Every client meets these while it starts or while its group rebalances.
+    /// The errors that every client gets while it starts or while its group rebalances.
     private static final Pattern USUAL_ERROR =
             Pattern.compile(
                     "(MEMBER_ID_REQUIRED|COORDINATOR_NOT_AVAILABLE|COORDINATOR_LOAD_IN_PROGRESS|NOT_COORDINATOR|CONCURRENT_TRANSACTIONS)"
                         + " .*|REBALANCE_IN_PROGRESS .Heartbeat.");
 
-    /// Such an error that comes more often is no longer usual.
+    /// A usual error is reported only if it occurs more often than this.
     private static final int USUAL_ERRORS_MAX = 20;
 
     private Account() {}
 
-    /// The first line names the client. Empty if it has never connected.
+    /// Returns the lines of a client's account; the first line names the client. Empty if the
+    /// client has never connected.
     public static List<AccountLine> of(Snapshot now, String client) {
         return now.usage()
                 .accounts()
@@ -74,7 +76,7 @@ public final class Account {
                 .toList();
     }
 
-    /// `worker (librdkafka 2.8.0)`
+    /// The client's name with its software: `worker (librdkafka 2.8.0)`.
     public static Message name(ClientAccount account) {
         Message id =
                 NumberedName.clientIdOf(account.name()).isEmpty()
@@ -147,7 +149,8 @@ public final class Account {
         return errors.isEmpty() ? Stream.empty() : Stream.of(AccountLine.of(true, text));
     }
 
-    /// Other lines have the group and the isolation level.
+    /// The line with the settings that the client's requests declare. It omits the group and the
+    /// isolation level, which other lines show.
     private static Stream<AccountLine> settings(ClientAccount account, Library library) {
         Map<String, List<String>> rest = new TreeMap<>(account.declared());
         rest.remove("group.id");
@@ -173,7 +176,8 @@ public final class Account {
                                                 .collect(Collectors.joining(", ")))));
     }
 
-    /// What a request has as Java's poll interval is how long a rebalance waits for its member.
+    /// The library's name for a declared setting. The request field that holds Java's poll interval
+    /// is really the rebalance timeout.
     private static String declaredAs(String setting, Library library) {
         return setting.equals(Library.POLL_INTERVAL)
                 ? library.rebalanceTimeout()

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// One line of an account. It describes, and does not warn.
+/// One line of an account. A line describes, and does not warn.
 ///
-/// @param settings the settings and calls behind it
-/// @param isUnusual such lines come first
+/// @param settings the client settings and API calls that influence the described behaviour
+/// @param isUnusual whether the behaviour is unusual; such lines come first
 public record AccountLine(Message text, List<String> settings, boolean isUnusual) {
     /// A list in a line has at most this many items.
     private static final int ITEMS_MAX = 6;
@@ -19,7 +19,8 @@ public record AccountLine(Message text, List<String> settings, boolean isUnusual
         return new AccountLine(text, List.of(settings), isUnusual);
     }
 
-    /// Without the settings and calls that the library does not have.
+    /// Translates the settings and calls into the library's names, and drops those that the library
+    /// lacks.
     AccountLine spelledFor(Library library) {
         return new AccountLine(
                 text,
@@ -31,7 +32,7 @@ public record AccountLine(Message text, List<String> settings, boolean isUnusual
                 isUnusual);
     }
 
-    /// With its settings in brackets.
+    /// The text, followed by the settings in brackets.
     public Message whole() {
         return settings.isEmpty()
                 ? text

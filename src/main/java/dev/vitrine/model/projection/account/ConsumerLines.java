@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The lines of an account on what a client has fetched and committed.
+/// Builds the lines of an account about a client's fetches and commits.
 record ConsumerLines(Snapshot now, ClientAccount account) {
-    /// So many commits with at most one record each are a habit.
+    /// From this number of commits on, one commit per record counts as unusual.
     private static final int HABIT_MIN = 20;
 
     List<AccountLine> all() {

@@ -11,12 +11,13 @@ import dev.vitrine.support.text.Message;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Why a client ceased to be a member, from the reason that its coordinator has recorded.
+/// Explains why a client left its group, from the reason that its coordinator has recorded.
 ///
 /// @param what a clause such as `it was removed after 6 s without a heartbeat`
-/// @param advice names each cause that fits
-/// @param setting in the spelling of the client's library; empty if several may decide
-/// @param isUsual whether a healthy consumer does that when it ends
+/// @param advice names each possible cause
+/// @param setting the deciding setting, in the spelling of the client's library; empty if several
+///   may decide
+/// @param isUsual whether a healthy consumer leaves in this way when it ends
 public record Departure(Message what, Message advice, String setting, boolean isUsual) {
     public static Departure of(Reason why, Library library) {
         String poll = library.spell(Library.POLL_INTERVAL);
@@ -75,7 +76,7 @@ public record Departure(Message what, Message advice, String setting, boolean is
         };
     }
 
-    /// The newest one from a group that the snapshot still has.
+    /// The newest departure of a matching client from the group; empty if the snapshot keeps none.
     public static Optional<Departure> last(Snapshot now, String group, Predicate<String> clients) {
         for (ClusterChange each : now.diagnostics().changes().reversed()) {
             if (each.effect() instanceof ChangeEffect.MemberLeft(String client, Reason why)

@@ -5,11 +5,11 @@ import dev.vitrine.support.text.Message;
 import java.math.BigDecimal;
 import java.time.Duration;
 
-/// Lengths of time in words.
+/// Formats durations as messages.
 final class Durations {
     private static final long SECOND_MS = 1_000;
 
-    /// Shorter times are in seconds.
+    /// Shorter durations are shown in seconds or milliseconds.
     private static final long MINUTES_MIN = 10;
 
     private Durations() {}
@@ -25,12 +25,13 @@ final class Durations {
         return ms < SECOND_MS ? Message.of("%s ms", ms) : Message.of("%s s", seconds(ms));
     }
 
-    /// A time that still grows. It has no fraction of a second, so that its text can be read.
+    /// Formats a duration that still grows. It omits fractions of a second, so that the text stays
+    /// readable.
     static Message running(long ms) {
         return ms < SECOND_MS ? Message.of("%s s", 0) : of(ms - ms % SECOND_MS);
     }
 
-    /// To a tenth.
+    /// Converts to seconds, truncated to a tenth.
     static BigDecimal seconds(long ms) {
         return ms % SECOND_MS < 100
                 ? BigDecimal.valueOf(ms / SECOND_MS)

@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// How a client's library spells settings and calls. A pair has the usual name and the library's.
-/// The second is empty if the library has no such thing. Names that do not differ are not listed.
+/// The client libraries, with their names for settings and calls.
+///
+/// Each constant lists pairs of the form `usual>own`. The second name is empty if the library lacks
+/// the setting or call. Names that do not differ are not listed.
 public enum Library {
-    /// One that Vitrine does not know.
+    /// A library that Vitrine does not know.
     OTHER(""),
     JAVA("commit()>commitSync() partitioner>partitioner.class"),
     LIBRDKAFKA(
@@ -20,7 +22,7 @@ public enum Library {
             metadata.max.age.ms>topic.metadata.refresh.interval.ms send()>produce()
             """),
     KAFKA_PYTHON("group.protocol>"),
-    /// The versions that do not send their name.
+    /// The versions of kafka-python that do not send their software name.
     OLD_KAFKA_PYTHON(
             """
             group.protocol> group.instance.id> client.rack> isolation.level> enable.idempotence>
@@ -75,8 +77,8 @@ public enum Library {
                 .forEach(pair -> spellings.put(pair[0], pair[1]));
     }
 
-    /// kafkajs, aiokafka and older versions of kafka-python do not name themselves. Their default
-    /// client ids and kafkajs's assignor show them.
+    /// Detects a client's library. kafkajs, aiokafka and older versions of kafka-python send no
+    /// software name, so their default client ids and kafkajs's assignor identify them.
     public static Library of(ClientAccount account) {
         String name = account.software().isEmpty() ? account.name() : account.software();
         if (name.startsWith("apache-kafka-java")) {
@@ -98,7 +100,8 @@ public enum Library {
         return name.contains("platformatic") ? PLATFORMATIC : OTHER;
     }
 
-    /// A client that does not name its library has that of another such client with its id.
+    /// Detects the library of a named client. A client without a software name gets the library of
+    /// any other such client with the same client id.
     public static Library of(Snapshot now, String client) {
         ClientAccount own = now.usage().accounts().all().get(client);
         if (own != null && !own.software().isEmpty()) {
@@ -115,8 +118,10 @@ public enum Library {
                 .orElse(OTHER);
     }
 
+    /// Translates a name into this library's spelling.
+    ///
     /// @param name the usual name of a client's setting or call, or a setting with its value
-    /// @return empty if the library has none
+    /// @return empty if the library has no such setting or call
     public String spell(String name) {
         boolean isPython = this == KAFKA_PYTHON || this == OLD_KAFKA_PYTHON || this == AIOKAFKA;
         return spellings.getOrDefault(name, isPython ? name.replace('.', '_') : name);
@@ -127,8 +132,8 @@ public enum Library {
         return this == AIOKAFKA ? "rebalance_timeout_ms" : spell(POLL_INTERVAL);
     }
 
-    /// Whether a program asks for its records in a loop. Such a consumer leaves by itself when its
-    /// program does not ask in time.
+    /// Whether programs with this library poll for records in a loop. Such a consumer leaves its
+    /// group by itself if the program does not poll in time.
     public boolean polls() {
         return this != KAFKAJS && this != PLATFORMATIC;
     }

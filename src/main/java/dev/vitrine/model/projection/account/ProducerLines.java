@@ -12,9 +12,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The lines of an account on what a client has written.
+/// Builds the lines of an account about a client's produce requests and transactions.
 record ProducerLines(Snapshot now, ClientAccount account) {
-    /// Fewer requests or records show no habit.
+    /// The minimum number of requests or records for calling a pattern unusual.
     private static final int HABIT_MIN = 20;
 
     private static final double MOST = 0.8;

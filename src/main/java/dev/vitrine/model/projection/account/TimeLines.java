@@ -10,24 +10,29 @@ import dev.vitrine.support.text.Message;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The lines of an account on when a client did what, and on what it waits for.
+/// Builds the lines of an account about the times of a client's activity, and about its waiting
+/// requests.
 record TimeLines(Snapshot now, ClientTimes times) {
-    /// Most requests are answered sooner.
+    /// A request that has waited or failed for this long is reported. Most requests are answered
+    /// sooner.
     private static final long WAITS_MS = 1_000;
 
-    /// Some libraries let a fetch wait for 5 seconds by default.
+    /// A fetch is reported only after waiting this long, because some libraries let it wait for 5
+    /// seconds by default.
     private static final long FETCH_WAITS_MS = 6_000;
 
     /// A client that has not fetched or produced for this long has stopped.
     private static final long SILENT_MS = 3_000;
 
-    /// Longer than the default time between two heartbeats in each group protocol.
+    /// A heartbeat within this time counts as recent. It exceeds the default heartbeat interval of
+    /// each group protocol.
     private static final long HEARTBEAT_MS = 6_000;
 
     /// So many errors in a row are no longer part of a usual start or rebalance.
     private static final int ERRORS_MIN = 3;
 
-    /// From its connection to its end.
+    /// The line with the client's history: its connection, first assignment, first fetch, first
+    /// produce request and end.
     AccountLine course() {
         long assignedAtMs = times.assignedAtMs();
         return AccountLine.of(
@@ -74,7 +79,8 @@ record TimeLines(Snapshot now, ClientTimes times) {
                         Durations.of(Math.max(0, times.closedAtMs() - times.firstFetchAtMs())));
     }
 
-    /// What it waits for, tries again and again, or has stopped doing.
+    /// The lines about the present: waiting requests, requests that keep failing, and fetches that
+    /// have stopped.
     List<AccountLine> present() {
         return Stream.of(waiting(), failing(), notFetching()).flatMap(each -> each).toList();
     }
@@ -132,7 +138,8 @@ record TimeLines(Snapshot now, ClientTimes times) {
                         times.heartbeatAtMs() == NEVER ? "" : "max.poll.interval.ms"));
     }
 
-    /// Under load a later request may be missing.
+    /// Whether the activity at `atMs` was long enough ago to count as stopped. False if requests
+    /// were sampled since, because a later request may be missing.
     private boolean silentSince(long atMs) {
         return atMs != NEVER
                 && atMs >= now.usage().completeFromMs()

@@ -1,4 +1,5 @@
-/// What a client has declared, done and got, and when. Begin with [Account].
+/// Builds the account of a client: a short report of its declared settings, its requests, their
+/// results and their times. Begin with [Account].
 @NullMarked
 package dev.vitrine.model.projection.account;
 

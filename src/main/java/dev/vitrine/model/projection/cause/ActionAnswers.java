@@ -6,7 +6,7 @@ import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.support.text.Message;
 
-/// Answers the actions that no node or client reports.
+/// Adds a change with a confirmation sentence for each user action that no node or client reports.
 final class ActionAnswers {
     private ActionAnswers() {}
 

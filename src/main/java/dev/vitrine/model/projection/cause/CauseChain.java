@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What led to a change: the chain of its main causes, back to the first one, and the other known
-/// causes.
+/// The causes of a change: the chain of its main causes, back to the root cause, and the other
+/// known causes.
 ///
 /// @param links the change first, its root last; at most [#LINKS_MAX]
 /// @param end why the chain ends
@@ -53,7 +53,8 @@ public record CauseChain(List<ClusterChange> links, End end, List<Other> others)
         return null;
     }
 
-    /// Each new member gets this error once, together with its id. It explains no trouble.
+    /// Whether the change is a `MEMBER_ID_REQUIRED` error. Each new member gets it once, together
+    /// with its id, so it explains no trouble.
     private static boolean isPartOfJoining(ClusterChange change) {
         return change.effect() instanceof ChangeEffect.ErrorAnswered answer
                 && !answer.injected()

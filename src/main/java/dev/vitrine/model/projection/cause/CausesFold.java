@@ -41,7 +41,7 @@ public final class CausesFold implements Copyable {
         return changes.view();
     }
 
-    /// The changes from a number on, oldest first.
+    /// The changes from this sequence number on, oldest first.
     public List<ClusterChange> since(long seq) {
         return changes.since(seq);
     }
@@ -50,12 +50,12 @@ public final class CausesFold implements Copyable {
         return obstacles.view(timeouts.view(), throttling.view());
     }
 
-    /// The newest change of that key, [ClusterChange#UNKNOWN] when there is none.
+    /// The sequence number of the key's newest change; [ClusterChange#UNKNOWN] when there is none.
     public long newest(ChangeKey key) {
         return changes.newest(key);
     }
 
-    /// For a cluster that is watched, in place of [#apply].
+    /// Applies an event of a watched cluster. Call it instead of [#apply].
     public void observed(Event event, ActivityLog activity) {
         observed.apply(event, activity);
     }

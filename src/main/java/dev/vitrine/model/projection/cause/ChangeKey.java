@@ -5,9 +5,10 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Route;
 import dev.vitrine.model.projection.snapshot.ConfigResource;
 
-/// A kind of change of one thing: `new NodeEnded(2)` stands for every end of node 2.
+/// A lookup key for one kind of change of one subject: `new NodeEnded(2)` stands for every end of
+/// node 2.
 ///
-/// [ChangeLog] finds the newest change of a key. So a later change finds its cause.
+/// [ChangeLog] finds the newest change of a key. A later change uses this lookup to find its cause.
 public sealed interface ChangeKey {
     // ---- nodes ---------------------------------------------------------------------------------
 
@@ -78,7 +79,7 @@ public sealed interface ChangeKey {
 
     // ---- clients and groups --------------------------------------------------------------------
 
-    /// A fault chose an error for the requests on a route.
+    /// A fault began to inject an error into the requests on a route.
     record ErrorChosen(Route route, String error) implements ChangeKey {}
 
     record ClientStarted(String client) implements ChangeKey {}

@@ -15,8 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The changes that are kept, and the newest of each [ChangeKey], by which a later change finds its
-/// cause.
+/// Keeps the recent changes in a ring buffer. It also indexes the newest change of each
+/// [ChangeKey], so that a later change can find its cause.
 final class ChangeLog implements Copyable {
     private final RingBuffer<ClusterChange> ring = new RingBuffer<>(SnapshotLimits.CHANGES_MAX);
 
@@ -42,7 +42,7 @@ final class ChangeLog implements Copyable {
         add(atMs, kind, about, text, Reason.NONE, ClusterChange.ROOT, keys);
     }
 
-    /// @return its number
+    /// Adds a change with one cause, and returns its sequence number.
     long add(
             long atMs,
             Kind kind,
@@ -78,7 +78,7 @@ final class ChangeLog implements Copyable {
         ring.replace(ring.nextSeq() - 1, change -> change.withEffect(effect));
     }
 
-    /// Marks the newest change as an action.
+    /// Marks the newest change as a finished action, with the sentence that confirms it.
     void done(Message answer) {
         effect(new ChangeEffect.Done(answer));
     }
@@ -117,18 +117,18 @@ final class ChangeLog implements Copyable {
         }
     }
 
-    /// Sets the cause of a change that came before its cause.
+    /// Sets the cause of a change that was logged before its cause.
     void causedBy(long seq, long cause) {
         ring.replace(seq, change -> change.causedBy(cause));
     }
 
-    /// The newest change of that key, [ClusterChange#UNKNOWN] when there is none.
+    /// The sequence number of the key's newest change; [ClusterChange#UNKNOWN] when there is none.
     long newest(ChangeKey key) {
         return newest.getOrDefault(key, ClusterChange.UNKNOWN);
     }
 
-    /// The newest change of any of these keys, from the change `since` on; [ClusterChange#UNKNOWN]
-    /// when there is none.
+    /// The sequence number of the newest change of any of these keys, from the number `since` on;
+    /// [ClusterChange#UNKNOWN] when there is none.
     long newest(long since, List<? extends ChangeKey> keys) {
         long latest = ClusterChange.UNKNOWN;
         for (ChangeKey key : keys) {

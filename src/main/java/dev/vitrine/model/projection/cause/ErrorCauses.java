@@ -30,12 +30,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// Causes of the errors that clients receive.
+/// Logs the errors that clients receive as changes, and finds their causes.
 final class ErrorCauses implements Copyable {
     /// The same error again is a new change only after this time.
     private static final long SAME_ERROR_MS = 5_000;
 
-    /// How many kinds of errors and of requests are remembered, counted for each client.
+    /// The maximum size of each of the two maps below, for all clients together. A full map is
+    /// cleared.
     private static final int ERRORS_MAX = 1_000;
 
     private static final String MIN_ISR = SettingsFold.MIN_INSYNC_REPLICAS;
@@ -52,7 +53,7 @@ final class ErrorCauses implements Copyable {
     private final SettingsFold settings;
     private final MetadataCauses metadata;
 
-    /// When each was last added as a change.
+    /// The time at which each error was last added as a change.
     private final Map<ErrorKey, Long> added = new HashMap<>();
 
     /// The partitions that a client's last request of an API named.
@@ -139,11 +140,11 @@ final class ErrorCauses implements Copyable {
         return all;
     }
 
-    /// @param of what the error is about, as a text
-    /// @param causes the changes that led to it, the newest first
+    /// @param of the name of the error's subject, such as a partition; may be empty
+    /// @param causes the changes that led to the error, the newest first
     private record Explained(String of, Reason why, List<Long> causes) {}
 
-    /// The state of the cluster has nothing to do with an injected error.
+    /// Explains an injected error by its fault alone. The state of the cluster is irrelevant.
     private Explained byFault(Event.ResponseSent e) {
         List<ChangeKey> keys =
                 Route.ofRequest(e.api(), NumberedName.endOf(e.clientId()), e.node()).stream()
@@ -205,7 +206,7 @@ final class ErrorCauses implements Copyable {
                 : now.replicas().stream().filter(broker -> !now.isr().contains(broker)).toList();
     }
 
-    /// The limit that was exceeded, if any.
+    /// The reason that names the violated limit; an empty reason if the row has no limit.
     private Reason why(Row row, Target target) {
         String topic = target.topic();
         return switch (row) {
@@ -222,8 +223,8 @@ final class ErrorCauses implements Copyable {
         };
     }
 
-    /// What an error may be about: each partition that fits. For a request without partitions, each
-    /// topic, or the group.
+    /// The possible subjects of an error: the partitions that fit the row, or all if none fits. For
+    /// a request without partitions, its topics, or else its group.
     private List<Target> targets(
             Row row,
             Event.ResponseSent e,

@@ -10,16 +10,17 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// For each error that a client may receive: the changes that explain it.
+/// Maps each error that a client may receive to the changes that explain it.
 ///
 /// An error that is not in the table has no explanation. If an error is in several rows, the first
 /// row that finds a change explains it.
 final class ErrorTable {
-    /// What a request was about, as far as it is known.
+    /// The subjects of a request, as far as they are known.
     ///
-    /// @param topic empty when it named none
-    /// @param group empty when it named none
-    /// @param coordinator the group's partition of the offsets topic, whose leader coordinates it
+    /// @param topic empty if the request named none
+    /// @param group empty if the request named none
+    /// @param coordinator the group's partition of the offsets topic, whose leader coordinates the
+    ///   group
     record Target(
             @Nullable TopicPartition partition,
             String topic,
@@ -32,9 +33,9 @@ final class ErrorTable {
         @Nullable ChangeKey of(Target target);
     }
 
-    /// Which of several partitions in a request an error is about.
+    /// Selects the partitions of a request that an error can be about.
     enum Fits {
-        /// Another broker than the one that answers leads it.
+        /// The partition's leader is not the broker that answers.
         LED_ELSEWHERE,
         UNDER_MIN_ISR,
         ANY
@@ -46,7 +47,7 @@ final class ErrorTable {
         Fits fits();
     }
 
-    /// The newest of some changes explains the error.
+    /// A row whose error is explained by the newest change with one of the finders' keys.
     record ByChange(Errors error, Fits fits, List<KeyFinder> finders) implements Row {
         List<ChangeKey> keys(Target target) {
             return finders.stream()
@@ -56,8 +57,8 @@ final class ErrorTable {
         }
     }
 
-    /// The replicas that are out of sync explain the error, and so does the change that set the
-    /// minimum.
+    /// The replicas that are out of sync explain the error, and so does the change that set
+    /// `min.insync.replicas`.
     record ByMissingReplicas(Errors error) implements Row {
         @Override
         public Fits fits() {
@@ -153,7 +154,7 @@ final class ErrorTable {
         return target -> target.group.isEmpty() ? null : key.apply(target.group, target.client);
     }
 
-    /// @param error by Kafka's name
+    /// @param error Kafka's name of the error
     static List<Row> rowsOf(String error) {
         return ROWS.stream().filter(row -> row.error().name().equals(error)).toList();
     }

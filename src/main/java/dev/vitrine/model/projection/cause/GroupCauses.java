@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Causes of rebalances.
+/// Logs the changes of groups and their members, and links each rebalance to its causes.
 final class GroupCauses implements Copyable {
     private static final int CALLS_MAX = 4;
 
@@ -32,7 +32,8 @@ final class GroupCauses implements Copyable {
     /// Groups whose partitions were assigned before.
     private final Set<String> assigned = new TreeSet<>();
 
-    /// Changes since the group's last step that need another assignment, the first [#CALLS_MAX].
+    /// By group, the sequence numbers of the changes since its last step that need a new
+    /// assignment. Only the first [#CALLS_MAX] are kept.
     private final Map<String, List<Long>> calls = new TreeMap<>();
 
     /// The ids of members that no coordinator of this run has admitted. They come from a data
@@ -127,7 +128,7 @@ final class GroupCauses implements Copyable {
         calls(e.group());
     }
 
-    /// Notes that the newest change needs another assignment of a group.
+    /// Records that the newest change needs a new assignment in the group.
     private void calls(String group) {
         if (calls.size() >= SnapshotLimits.GROUPS_MAX && !calls.containsKey(group)) {
             return;
@@ -138,8 +139,8 @@ final class GroupCauses implements Copyable {
         }
     }
 
-    /// A topic of a group changed. The cause of its next assignment is what happened to the topic
-    /// since its last rebalance began.
+    /// Logs that a topic of the group has changed. The cause is the topic's newest change since the
+    /// group's last rebalance began.
     void topicChanged(Event.GroupTopicChanged e) {
         changes.add(
                 e.atMs(),
@@ -194,7 +195,7 @@ final class GroupCauses implements Copyable {
         }
     }
 
-    /// A step of a rebalance has the step before it and the changes since then as causes. The first
+    /// The causes of a rebalance step: the previous step, and the changes since then. The first
     /// step has only the changes.
     private List<Long> causes(String group, @Nullable GroupStep before) {
         List<Long> causes = new ArrayList<>();

@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Causes of changes in the cluster's metadata: topics, settings, partitions and fenced brokers.
+/// Logs the changes of the cluster's metadata with their causes: topics, settings, partitions and
+/// fenced brokers.
 ///
 /// Every node emits every change when it applies it. Only the first node that applies an offset
 /// counts. The events of a node between two [Event.MetadataApplied] belong to the second of them.
@@ -36,7 +37,8 @@ final class MetadataCauses implements Copyable {
     private final Map<Integer, List<Event>> pending = new TreeMap<>();
     private final Map<TopicPartition, PartitionChanged> partitions = new TreeMap<>();
 
-    /// Changes of partitions whose cause is a fencing in the next record, by broker.
+    /// By broker, the sequence numbers of partition changes whose cause is a fencing in the next
+    /// record.
     private final Map<Integer, List<Long>> awaitFencing = new TreeMap<>();
 
     private final Map<Integer, Boolean> fenced = new TreeMap<>();
@@ -48,7 +50,7 @@ final class MetadataCauses implements Copyable {
         this.throttling = throttling;
     }
 
-    /// A node that starts again applies the log from its beginning.
+    /// Discards the node's pending events. After a restart it applies the log from the beginning.
     void nodeEnded(int node) {
         pending.remove(node);
     }
@@ -118,7 +120,7 @@ final class MetadataCauses implements Copyable {
         }
     }
 
-    /// A partition after the newest metadata record; null when there is none.
+    /// The state of a partition after the newest metadata record; null if the partition is unknown.
     @Nullable PartitionChanged partition(TopicPartition id) {
         return partitions.get(id);
     }
@@ -142,7 +144,8 @@ final class MetadataCauses implements Copyable {
                 key);
     }
 
-    /// What Kafka does for itself, or before a broker is ready, is no action.
+    /// Marks the newest change as a finished action. Changes of internal topics, and changes while
+    /// no broker is unfenced, do not count as actions.
     private void done(String topic, Message answer) {
         if (fenced.containsValue(false) && !TopicsFold.isInternal(topic)) {
             changes.done(answer);
@@ -189,7 +192,8 @@ final class MetadataCauses implements Copyable {
                         : Message.of("%s of %s was set to %s.", c.key(), name(of), value));
     }
 
-    /// The record of a registration has this event, too; only a new state is a change.
+    /// Logs that a broker was fenced or unfenced. A registration record emits this event too, so
+    /// only a new state counts as a change.
     private void fencing(Event.BrokerFencingChanged c, Reason why) {
         int broker = c.broker();
         Boolean before = fenced.put(broker, c.fenced());
@@ -227,7 +231,8 @@ final class MetadataCauses implements Copyable {
         linkWaitingChanges(broker);
     }
 
-    /// Makes the newest change the cause of the changes of partitions that came before it.
+    /// Makes the newest change the cause of the partition changes that wait for this broker's
+    /// fencing.
     private void linkWaitingChanges(int broker) {
         long seq = changes.nextSeq() - 1;
         for (long each : awaitFencing.getOrDefault(broker, List.of())) {

@@ -18,7 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// Faults, and changes of nodes and clients. Most chains of causes begin here.
+/// Logs faults, and the changes of nodes and clients. Most chains of causes begin here.
 final class NodeCauses implements Copyable {
     private final ChangeLog changes;
     private final TreeSet<Integer> brokers = new TreeSet<>();
@@ -35,7 +35,7 @@ final class NodeCauses implements Copyable {
         return Message.of(brokers.contains(node) ? "broker %s" : "controller %s", node);
     }
 
-    /// The name at the start of a sentence.
+    /// The node's name with a capital letter, for the start of a sentence.
     private Message title(int node) {
         return Message.of(brokers.contains(node) ? "Broker %s" : "Controller %s", node);
     }
@@ -50,7 +50,7 @@ final class NodeCauses implements Copyable {
                 e.node(),
                 Message.of("%s starts", name(e.node())),
                 new ChangeKey.NodeStarted(e.node()));
-        // The first start of the cluster is no action.
+        // The first start of the cluster does not count as an action.
         if (brokers.stream()
                 .anyMatch(each -> changes.newest(new ChangeKey.BrokerUnfenced(each)) >= 0)) {
             changes.done(Message.of("%s was started.", title(e.node())));
@@ -128,7 +128,7 @@ final class NodeCauses implements Copyable {
         }
     }
 
-    /// A pause and its end have events of their own.
+    /// Logs a fault or repair. Skips pause and resume, which have their own events.
     void fault(Event.FaultInjected e) {
         Fault fault = FaultText.read(e.words());
         if (fault instanceof Fault.Pause || fault instanceof Fault.Resume) {
@@ -154,8 +154,8 @@ final class NodeCauses implements Copyable {
         }
     }
 
-    /// The newest cut between two nodes from the change `since` on that is not healed;
-    /// [ClusterChange#UNKNOWN] when there is none.
+    /// The sequence number of the newest unhealed cut between two nodes, from the change `since`
+    /// on; [ClusterChange#UNKNOWN] when there is none.
     long cut(long since, int one, int other) {
         LinkEnd here = LinkEnd.of(one);
         LinkEnd there = LinkEnd.of(other);
@@ -191,7 +191,8 @@ final class NodeCauses implements Copyable {
         changes.done(Message.of("%s was asked to stop.", e.client()));
     }
 
-    /// A client that ends with an error was not asked to stop.
+    /// Logs the end of a client. An end with an error is never a root cause, because nobody asked
+    /// for it.
     void clientStopped(Event.ClientStopped e) {
         ChangeKey key = new ChangeKey.ClientStopped(e.client());
         long asked = changes.newest(key);

@@ -23,8 +23,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Says how two polls of a watched cluster differ. It names no cause, and says nothing of the first
-/// poll. Across a gap it says only who answers again.
+/// Logs the differences between two polls of a watched cluster, without causes. It reports nothing
+/// for the first poll. After a gap between polls, it reports only the brokers and the controller
+/// that answer again.
 final class ObservedChanges implements Copyable {
     private final ChangeLog changes;
     private final Map<TopicPartition, Event.PartitionChanged> partitions = new HashMap<>();
@@ -35,11 +36,12 @@ final class ObservedChanges implements Copyable {
     private boolean lacksController;
     private final PassedCommits passed = new PassedCommits();
 
-    /// Those that have appeared in this poll.
+    /// The topics that have appeared in this poll.
     private final Set<String> newTopics = new HashSet<>();
 
     private record Line(Kind kind, Severity severity, Subject about, String key, Message text) {
-        /// Whoever was told of a silence must learn of its end, however long it was.
+        /// Whether the line says that a broker or the controller answers again. Such a line is
+        /// reported even after a gap between polls, because the user was told of the outage.
         boolean endsSilence() {
             return severity == Severity.GOOD && (kind == Kind.NODE || kind == Kind.CONTROLLER);
         }

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Follows the faults of links and machines that are in effect, and the members that wait in a
+/// Tracks the link faults and machine faults that are in effect, and the members that wait in a
 /// rebalance.
 final class ObstaclesFold implements Copyable {
     /// How long the card of a client shows an injected error.
@@ -97,7 +97,8 @@ final class ObstaclesFold implements Copyable {
         }
     }
 
-    /// The join phase is over, also for clients that are no longer there to get an answer.
+    /// Removes the members from the joining clients once the join phase is over. That includes
+    /// clients that are gone, and get no response.
     void groupChanged(Event.GroupChanged e) {
         if (GroupStep.of(e).state() != GroupState.PREPARING_REBALANCE) {
             e.members().forEach(member -> joining.remove(member.clientId()));

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Finds the commits that the start of a watched log has passed. A poll reads the commits before
-/// the logs, so only the commits of the next poll can decide that.
+/// Finds the committed offsets that the log start offset has overtaken in a watched cluster. A poll
+/// reads the commits before the logs, so only the commits of the next poll can confirm this.
 final class PassedCommits implements Copyable {
     record Passed(String group, TopicPartition id) {}
 
@@ -48,7 +48,8 @@ final class PassedCommits implements Copyable {
         }
     }
 
-    /// Call it when all events of a poll have been applied.
+    /// Returns the commits that deletions of the previous poll have overtaken. Call when all events
+    /// of a poll have been applied.
     List<Passed> after(Event.ClusterObserved poll) {
         List<Passed> found = new ArrayList<>();
         for (Deletion each : ofPollBefore) {

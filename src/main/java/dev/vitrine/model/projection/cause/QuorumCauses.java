@@ -9,7 +9,7 @@ import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.support.text.Message;
 
-/// Causes of elections in the metadata quorum, and of a new active controller.
+/// Logs the elections of the metadata quorum and each new active controller, with their causes.
 final class QuorumCauses implements Copyable {
     private final ChangeLog changes;
     private final NodeCauses nodes;
@@ -71,7 +71,8 @@ final class QuorumCauses implements Copyable {
         }
     }
 
-    /// What happened to the leader that a follower lost contact with, since it began to follow.
+    /// The change that made a follower lose its leader: the newest cut, end, stop, pause or
+    /// resignation since it began to follow. The cause is unknown if there is none.
     private long leaderGone(Event.QuorumRoleTaken e) {
         int leader =
                 switch (e.why()) {

@@ -12,16 +12,16 @@ import java.util.List;
 
 /// Finds the change that a reason refers to, and describes changes of partitions.
 final class Reasons {
-    /// What led to a change of a partition.
+    /// Describes how to find the cause of a partition's change.
     ///
-    /// @param keys the newest change of these led to it; empty when it has none
-    /// @param fencing the broker whose fencing, or end of registration, is the next event, -1 for
-    ///   none
+    /// @param keys the newest change with one of these keys is the cause; may be empty
+    /// @param fencing the broker whose fencing or unregistration is the cause, and follows as the
+    ///   next event; -1 for none
     /// @param otherwise the cause when there is no key
     record Cause(List<ChangeKey> keys, int fencing, long otherwise) {
         private static final Cause UNKNOWN = new Cause(List.of(), -1, ClusterChange.UNKNOWN);
 
-        /// An administrator asked for it.
+        /// An administrator requested the change, so it is a root cause.
         private static final Cause REQUESTED = new Cause(List.of(), -1, ClusterChange.ROOT);
 
         private static Cause of(ChangeKey... keys) {
@@ -54,7 +54,7 @@ final class Reasons {
             case Reason.UncleanElectionAllowed _ ->
                     Cause.setting(id, "unclean.leader.election.enable");
             case Reason.MinIsrChanged _ -> Cause.setting(id, "min.insync.replicas");
-            // Its preferred replica can lead again, because it is back in sync.
+            // The preferred replica can lead again, because it is back in sync.
             case Reason.LeadersBalanced _ -> Cause.of(new ChangeKey.InSyncSetChanged(id));
             case Reason.LeaderElectedUncleanly(Reason cause, boolean _) -> of(cause, id);
             case Reason.EligibleLeaderElected(Reason cause) -> of(cause, id);
@@ -73,7 +73,8 @@ final class Reasons {
                 : Message.of("led by broker %s, epoch %s", now.leader(), now.leaderEpoch());
     }
 
-    /// The changes, as a text.
+    /// Describes the differences between two states of a partition: leader, epoch, ISR, replicas
+    /// and eligible leaders.
     static Message change(String id, PartitionChanged before, PartitionChanged now) {
         List<Message> parts = new ArrayList<>();
         if (before.leader() != now.leader()) {

@@ -14,18 +14,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Causes of proposed in-sync sets, truncated logs and lost records.
+/// Logs proposed in-sync sets, truncations, deletions, compactions and lost records, with their
+/// causes.
 final class ReplicaCauses implements Copyable {
     private final ChangeLog changes;
     private final NodeCauses nodes;
 
-    /// Where logs begin, by partition.
+    /// The log start offset of each partition.
     private final Map<TopicPartition, Long> starts = new TreeMap<>();
 
-    /// Up to where logs are compacted, by partition.
+    /// The offset up to which each partition is compacted.
     private final Map<TopicPartition, Long> compacted = new TreeMap<>();
 
-    /// Why a segment was deleted, by partition, until the event of the log's new start.
+    /// The reason for a deleted segment, by partition. It is kept until the event with the new log
+    /// start offset.
     private final Map<TopicPartition, Reason> deleted = new TreeMap<>();
 
     ReplicaCauses(ChangeLog changes, NodeCauses nodes) {
@@ -58,7 +60,8 @@ final class ReplicaCauses implements Copyable {
                 new ChangeKey.InSyncSetProposed(id));
     }
 
-    /// Why a follower fell behind: what happened to it since it last came back.
+    /// The change that made a follower fall behind: its newest cut, end or pause since it was last
+    /// unfenced or resumed.
     private long whyBehind(int follower, int leader) {
         long since =
                 Math.max(
@@ -90,7 +93,8 @@ final class ReplicaCauses implements Copyable {
         changes.effect(new ChangeEffect.LogTruncated(e.node()));
     }
 
-    /// A segment below the known start moves nothing, so its reason explains no later move.
+    /// Keeps the reason for the next move of the log start. Ignores a segment below the known
+    /// start, because its deletion moves nothing.
     void segmentDeleted(Event.SegmentDeleted e) {
         TopicPartition id = new TopicPartition(e.topic(), e.partition());
         if (e.lastOffset() >= starts.getOrDefault(id, 0L)) {
@@ -98,7 +102,7 @@ final class ReplicaCauses implements Copyable {
         }
     }
 
-    /// Every replica emits it; the first event counts.
+    /// Logs a new log start offset. Every replica emits the event; only the first counts.
     void startMoved(Event.LogStartMoved e) {
         TopicPartition id = new TopicPartition(e.topic(), e.partition());
         if (e.logStartOffset() <= starts.getOrDefault(id, 0L)) {
@@ -120,7 +124,7 @@ final class ReplicaCauses implements Copyable {
         deleted.remove(id);
     }
 
-    /// Every replica emits it; the first event counts.
+    /// Logs a compaction. Every replica emits the event; only the first counts.
     void compacted(Event.LogCompacted e) {
         TopicPartition id = new TopicPartition(e.topic(), e.partition());
         if (e.bytesAfter() >= e.bytesBefore() || e.toOffset() <= compacted.getOrDefault(id, 0L)) {

@@ -23,11 +23,12 @@ import java.util.function.Predicate;
 
 /// Computes the [Throttling], and links each throttle to the change that set its limit.
 final class ThrottlingFold implements Copyable {
-    /// A client that is over its quota has one pause after the other. It counts as throttled
-    /// between them.
+    /// A client still counts as throttled for this long after a pause, because a client over its
+    /// quota has one pause after another.
     private static final long BETWEEN_PAUSES_MS = 500;
 
-    /// There is no event for the end of a throttle. The throttle events only stop.
+    /// A follower counts as throttled for this long after its last throttle event. No event reports
+    /// the end of a throttle.
     private static final long FOLLOWER_KEPT_MS = 2_500;
 
     /// A client's throttle is a new change only after this time without one.
@@ -50,7 +51,7 @@ final class ThrottlingFold implements Copyable {
         this.changes = changes;
     }
 
-    /// Only for the first node that applies it.
+    /// Call only for the first node that applies the quota change.
     void quotaChanged(Event.QuotaChanged e) {
         ChangeKey key = new ChangeKey.QuotaChanged(e.entity(), e.key());
         changes.root(e.atMs(), Kind.CONFIG, new Subject.OfCluster(), e.message(), key);
@@ -95,8 +96,9 @@ final class ThrottlingFold implements Copyable {
                 new Follower(e, cause));
     }
 
-    /// In slow motion, the pause of an outside client takes less of the cluster's time than it
-    /// says. A request that is read much too early shows that it is over.
+    /// Ends a client's pause if its next request is read much earlier than the pause should end. In
+    /// slow motion, the pause of an outside client takes less of the cluster's time than its
+    /// throttle time says.
     void received(Event.RequestReceived e) {
         if (e.fromNode() == Event.OUTSIDE && !clients.isEmpty()) {
             endPauses(each ->

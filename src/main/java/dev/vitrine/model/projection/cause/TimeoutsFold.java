@@ -18,8 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Computes the [Timeouts]. No event reports a call of `poll`, so that time-out is known only for a
-/// consumer that needs more than its limit for a single record.
+/// Computes the [Timeouts]. No event reports a call of `poll`, so the poll timeout is known only
+/// for a consumer that needs more than its limit for a single record.
 final class TimeoutsFold implements Copyable {
     private static final long UNKNOWN = -1;
     private static final long CONSUMER_SESSION_MS = 45_000;
@@ -37,7 +37,7 @@ final class TimeoutsFold implements Copyable {
         boolean isTooSlow;
         boolean isStatic;
 
-        /// Empty while it is no member.
+        /// The member id; empty while the consumer is not a member.
         String id = "";
 
         @Nullable Timeout timeout;
@@ -91,7 +91,8 @@ final class TimeoutsFold implements Copyable {
         }
     }
 
-    /// A consumer hears of a rebalance only in `poll`.
+    /// An assignment cancels the running timeout, because a consumer learns of a rebalance only in
+    /// `poll`.
     private void rebalanced(Event.ConsumerRebalanced e) {
         Member member = members.get(e.client());
         if (member != null && e.step() == Event.RebalanceStep.ASSIGNED) {
@@ -119,7 +120,8 @@ final class TimeoutsFold implements Copyable {
         }
     }
 
-    /// A dynamic member that stops cleanly leaves its group at once.
+    /// Starts the session timeout of a crashed or static member. A dynamic member that stops
+    /// cleanly leaves its group at once.
     private void stopped(Event.ClientStopped e) {
         Member member = members.get(e.client());
         if (member == null) {

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Records the transactions of the app's producers, and each transaction that times out. Other
-/// programs end many in a second.
+/// Logs the transactions of the app's producers, and each transaction that times out. It skips the
+/// other transactions of outside programs, which can end many per second.
 final class TransactionCauses implements Copyable {
     private final ChangeLog changes;
 
@@ -25,10 +25,11 @@ final class TransactionCauses implements Copyable {
 
     private final Set<String> open = new TreeSet<>();
 
-    /// Producers with a rate. They begin and commit by themselves, which answers no action.
+    /// The producers with a rate. They begin and commit transactions by themselves, so these
+    /// changes do not count as user actions.
     private final Set<String> automatic = new TreeSet<>();
 
-    /// What the user has asked of such a producer, until it happens.
+    /// The user's last request to each producer with a rate, until the producer has carried it out.
     private final Map<String, UserAction> asked = new TreeMap<>();
 
     TransactionCauses(ChangeLog changes) {

@@ -20,10 +20,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Decides to which failover, return or election an event of the brokers belongs.
+/// Assigns the events and changes of brokers to episodes: failovers, returns and elections.
 final class BrokerEpisodes implements Copyable {
 
-    /// One click can make several cuts. They are judged together after this time.
+    /// One click can make several cuts. They are evaluated together after this delay.
     private static final long CUTS_MS = 50;
 
     private final EpisodeLog log;
@@ -32,12 +32,12 @@ final class BrokerEpisodes implements Copyable {
     private final Returns returns;
     private final Elections elections;
 
-    /// The brokers that have ended, and those that are cut off.
+    /// The nodes that have ended. The next field has those that are cut off.
     private final Set<Integer> down = new TreeSet<>();
 
     private final Set<Integer> cutOff = new TreeSet<>();
 
-    /// The newest fault, until the cuts are judged; otherwise null.
+    /// The mark of the newest fault, until the cuts are evaluated; otherwise null.
     private Episode.@Nullable Mark fault;
 
     /// For each node, the first event of the metadata record that it is applying.
@@ -57,7 +57,7 @@ final class BrokerEpisodes implements Copyable {
         elections = new Elections(log, cluster);
     }
 
-    /// @param changes those that the event has added
+    /// @param changes the changes that the event has added
     void apply(Event event, List<ClusterChange> changes) {
         if (fault != null && log.nowMs() - fault.atMs() >= CUTS_MS) {
             judgeCuts(fault);
@@ -107,7 +107,8 @@ final class BrokerEpisodes implements Copyable {
         }
     }
 
-    /// A broker that the controller has not fenced goes on as if nothing had happened.
+    /// Ends the failover of a broker that works again. A return begins only if the controller has
+    /// fenced the broker.
     private void recover(int node, Episode.Mark at) {
         if (failovers.isOpen(node) && cluster.works(node) && !cutOff.contains(node)) {
             if (cluster.isFenced(node)) {
@@ -150,14 +151,15 @@ final class BrokerEpisodes implements Copyable {
         }
     }
 
-    /// Whether a broker has returned, and its failover has had its decision.
+    /// Whether a broker has returned, and the controller has already decided on its failover.
     private boolean isBack(int broker) {
         return returns.of(broker) != null
                 && failovers.isOpen(broker)
                 && !failovers.isUndecided(broker);
     }
 
-    /// For a broker whose heartbeats were only held or late, this is the first sign of its return.
+    /// Ends the failover of an unfenced broker. If its heartbeats were only held or late, the
+    /// unfencing is the first event of its return.
     private void unfenced(int broker) {
         if (failovers.isOpen(broker) && cluster.works(broker) && !cutOff.contains(broker)) {
             if (returns.of(broker) == null) {
@@ -173,8 +175,8 @@ final class BrokerEpisodes implements Copyable {
         polled.keySet().removeIf(id -> id.topic().equals(topic));
     }
 
-    /// The controller's reason names the broker. Null for a change of the in-sync replicas that no
-    /// failure has caused.
+    /// Finds the episode of a partition change, from the broker that the controller's reason names.
+    /// Null if the leader is unchanged, unless a failure has changed the in-sync replicas.
     private @Nullable EpisodeDraft episodeOf(ChangeEffect.PartitionMoved moved) {
         Reason cause =
                 switch (moved.why()) {
@@ -211,10 +213,11 @@ final class BrokerEpisodes implements Copyable {
         return failovers.decide(broker);
     }
 
-    /// For a watched cluster, in place of [#apply]. The differences between two polls have no
-    /// reasons. So a new leader belongs to the failover of the old one, if that does not answer.
+    /// Applies an event of a watched cluster, in place of [#apply]. The differences between two
+    /// polls have no reasons. So a new leader belongs to the failover of the old leader, if that
+    /// broker does not answer.
     ///
-    /// @param changes those that the event has added; none after a gap between the polls
+    /// @param changes the changes that the event has added; none after a gap between the polls
     void observed(Event event, List<ClusterChange> changes) {
         if (event instanceof Event.PartitionChanged now) {
             Event.PartitionChanged before =

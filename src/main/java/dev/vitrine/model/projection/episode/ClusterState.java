@@ -17,11 +17,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the episodes read from the other folds.
+/// The queries with which episodes read the cluster's state from the other folds.
 record ClusterState(NodesFold nodes, TopicsFold topics, GroupsFold groups, CausesFold causes)
         implements Copyable {
 
-    /// -1 for none.
+    /// The id of the active controller; -1 for none.
     int controller() {
         return nodes.controller().node();
     }
@@ -74,7 +74,7 @@ record ClusterState(NodesFold nodes, TopicsFold topics, GroupsFold groups, Cause
         return causes.obstacles().timeouts().brokerSessionMs();
     }
 
-    /// Without those of Kafka's own topics.
+    /// The partitions of all topics except Kafka's internal ones.
     Stream<PartitionView> partitions() {
         return topics.view().stream()
                 .filter(each -> !each.internal())

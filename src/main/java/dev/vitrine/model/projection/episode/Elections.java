@@ -26,20 +26,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Adds the controller's decisions to their episodes, and then the clients that turn to a new
+/// Adds the controller's decisions to their episodes, and then the clients that switch to a new
 /// leader.
 final class Elections implements Copyable {
 
     /// Changes within this time are one decision.
     private static final long DECISION_MS = 1_000;
 
-    /// A client that turns to a new leader later than this has had nothing to do.
+    /// A client that switches to a new leader later than this was idle, and is not added to the
+    /// episode.
     private static final long FOLLOW_MS = 5_000;
 
     private final EpisodeLog log;
     private final ClusterState cluster;
 
-    /// The episode in which each partition without a leader has lost it.
+    /// For each partition without a leader, the episode in which it lost its leader.
     private final Map<TopicPartition, EpisodeDraft> leaderless = new TreeMap<>();
 
     /// The partitions that have just got a leader.
@@ -51,7 +52,7 @@ final class Elections implements Copyable {
     private @Nullable EpisodeDraft election;
 
     /// @param senders the clients that have sent a request to the new leader
-    /// @param believers the clients of the app that have it in their metadata
+    /// @param believers the clients of the app that have the new leader in their metadata
     private record NewLeader(
             EpisodeDraft episode, Move move, int node, Set<String> senders, Set<String> believers)
             implements Copyable {}
@@ -76,7 +77,7 @@ final class Elections implements Copyable {
         return election;
     }
 
-    /// The present event is a part of the controller's decision.
+    /// Adds the present event to the episode's decision phase, with the controller as its actor.
     PhaseDraft decide(EpisodeDraft episode) {
         PhaseDraft phase = episode.reach(Step.DECISION, cluster.controller());
         return cluster.controller() < 0
@@ -84,7 +85,8 @@ final class Elections implements Copyable {
                 : phase.by(new Subject.OfNode(cluster.controller()));
     }
 
-    /// A failover is over with the decision, unless a partition has no leader.
+    /// Ends the episode's wait after the controller's decision. If one of its partitions has no
+    /// leader, the episode is stuck instead.
     void settle(EpisodeDraft episode) {
         if (leaderless.containsValue(episode)) {
             episode.stickAt(Step.DECISION);
@@ -130,7 +132,8 @@ final class Elections implements Copyable {
         Optional.ofNullable(leaderless.remove(id)).ifPresent(this::settle);
     }
 
-    /// The leader of a partition of the offsets topic coordinates its groups.
+    /// Adds a move for each group with members whose coordinator changes. The leader of a partition
+    /// of the offsets topic coordinates that partition's groups.
     private void moveCoordinators(PhaseDraft phase, int partition, Move move) {
         int partitions = cluster.topics().partitions(OffsetsTopic.NAME);
         for (GroupView group : cluster.groups().view()) {

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// An [Episode] that can still get phases.
+/// The mutable builder of an [Episode] that can still get phases.
 final class EpisodeDraft implements Copyable {
 
     /// An awaited step is late after this time, in addition to a time limit that it waits for.
@@ -36,7 +36,7 @@ final class EpisodeDraft implements Copyable {
     private @Nullable Step awaited;
     private long dueMs;
 
-    /// A [Phase] that can still get actors and moves.
+    /// The mutable builder of a [Phase] that can still get actors and moves.
     final class PhaseDraft implements Copyable {
 
         private final Step step;
@@ -68,7 +68,7 @@ final class EpisodeDraft implements Copyable {
             move(new Move(subjectOf(id), from, to, false), subjects.getFirst());
         }
 
-        /// A thing that moves twice in one phase keeps its first origin.
+        /// Adds a move. A subject that moves twice in one phase keeps its first origin.
         ///
         /// @param scope keeps the moves of one partition in different groups apart
         void move(Move move, Subject scope) {
@@ -106,8 +106,8 @@ final class EpisodeDraft implements Copyable {
         log.changed(id, this);
     }
 
-    /// The present event continues the newest phase with this step, or else begins one. Change the
-    /// result before the next event.
+    /// Returns the newest phase with this step, or begins one. If it is the episode's last phase,
+    /// it is extended to the present event. Modify the result only before the next event.
     PhaseDraft reach(Step step, int authority) {
         for (PhaseDraft each : phases.reversed()) {
             if (each.step == step) {
@@ -159,12 +159,15 @@ final class EpisodeDraft implements Copyable {
         }
     }
 
-    /// @param limitMs the time limit that has to run out before the step can come
+    /// Sets the step that the episode waits for.
+    ///
+    /// @param limitMs the timeout that must expire before the step can come
     void await(Step step, long limitMs) {
         setAwaited(step, log.nowMs() + limitMs + PATIENCE_MS);
     }
 
-    /// The step cannot come until somebody repairs the cluster.
+    /// Marks the step as overdue at once, because it cannot come until somebody repairs the
+    /// cluster.
     void stickAt(Step step) {
         setAwaited(step, log.nowMs());
     }
@@ -181,7 +184,7 @@ final class EpisodeDraft implements Copyable {
         }
     }
 
-    /// Empty before the first phase.
+    /// Builds the immutable episode; empty before the first phase.
     Optional<Episode> episode() {
         return phases.isEmpty()
                 ? Optional.empty()

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// The episodes that are kept, and the event that is being applied.
+/// Keeps the newest episodes, and the number and time of the event that is being applied.
 final class EpisodeLog implements Copyable {
 
     private final NavigableMap<Long, Episode> episodes = new TreeMap<>();
 
-    /// The drafts that have changed since [#episodes] got their values.
+    /// The drafts that have changed since they were last copied to [#episodes].
     private final Map<Long, EpisodeDraft> changed = new TreeMap<>();
 
     private List<Episode> view = List.of();
@@ -42,7 +42,7 @@ final class EpisodeLog implements Copyable {
         return start == null ? now() : start;
     }
 
-    /// @param mark holds until the next event; null for the present event
+    /// @param mark valid until the next event; null for the present event
     void setStart(Episode.@Nullable Mark mark) {
         start = mark;
     }
@@ -51,7 +51,7 @@ final class EpisodeLog implements Copyable {
         return atMs;
     }
 
-    /// The episode is listed as soon as it has a phase.
+    /// Creates a draft. The episode is listed as soon as it has a phase.
     EpisodeDraft begin(Episode.Kind kind, Subject subject) {
         if (changed.size() >= Episode.EPISODES_MAX) {
             takeChanges();

@@ -40,7 +40,7 @@ public final class EpisodesFold implements Copyable {
         rebalances = new GroupEpisodes(log, cluster, clients);
     }
 
-    /// Call it after the other folds have applied the event.
+    /// Call after the other folds have applied the event.
     ///
     /// @param events the number of events up to this one
     /// @param observation null unless the cluster is watched

@@ -13,10 +13,11 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The episodes of brokers that die, stop, pause or are cut off, up to the controller's decision.
+/// Builds the episodes of brokers that die, stop, pause or are cut off, up to the controller's
+/// decision.
 final class Failovers implements Copyable {
 
-    /// A heartbeat counts as missing after this part of a broker's session.
+    /// A heartbeat counts as missing after the broker's session timeout divided by this number.
     private static final int SESSION_PARTS = 3;
 
     private final EpisodeLog log;
@@ -49,10 +50,10 @@ final class Failovers implements Copyable {
         this.cluster = cluster;
     }
 
-    /// A broker that has failed already continues its episode.
+    /// Begins a failover. A broker that has failed already continues its episode.
     ///
     /// @param step the way in which the broker fails
-    /// @param controller the one before the failure
+    /// @param controller the active controller before the failure
     void fail(int broker, Step step, Episode.Mark at, int controller) {
         Failover failover = open.get(broker);
         if (failover == null) {
@@ -119,7 +120,8 @@ final class Failovers implements Copyable {
         });
     }
 
-    /// No event says that a heartbeat is missing, so the wait begins with any event.
+    /// Adds the phase of missing heartbeats where it is due. No event reports a missing heartbeat,
+    /// so this runs after every event.
     void timePassed() {
         if (!open.isEmpty()) {
             open.forEach(this::beginWait);
@@ -143,7 +145,8 @@ final class Failovers implements Copyable {
         }
     }
 
-    /// The episode for a decision about a broker. If no event has shown a failure, one begins here.
+    /// Marks a broker's failover as decided, and returns its episode. Begins a failover if no event
+    /// has shown the failure.
     EpisodeDraft decide(int broker) {
         Failover failover =
                 open.containsKey(broker) ? requireNonNull(open.get(broker)) : begin(broker, false);
@@ -161,7 +164,7 @@ final class Failovers implements Copyable {
         return failover != null && !failover.isDecided;
     }
 
-    /// The broker works again.
+    /// Closes the failover of a broker that works again.
     void end(int broker) {
         Failover failover = open.remove(broker);
         if (failover != null && !failover.isDecided) {

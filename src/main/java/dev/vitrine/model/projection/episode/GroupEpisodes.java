@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// Decides to which group's episode an event belongs.
+/// Assigns the events and changes of groups to their rebalance episodes.
 final class GroupEpisodes implements Copyable {
 
     private final EpisodeLog log;
@@ -31,7 +31,8 @@ final class GroupEpisodes implements Copyable {
     /// The groups that may have an open episode.
     private final Map<String, GroupRebalances> active = new TreeMap<>();
 
-    /// The last change of a topic that made a group rebalance, and the episode of that group.
+    /// The sequence number of the last topic change that made a group rebalance. The next field has
+    /// that group's episode.
     private long topicChange = ClusterChange.UNKNOWN;
 
     private @Nullable EpisodeDraft ofTopicChange;
@@ -43,7 +44,8 @@ final class GroupEpisodes implements Copyable {
         this.clients = clients;
     }
 
-    /// Empty for a group beyond [SnapshotLimits#GROUPS_MAX].
+    /// Finds or creates a group's state, and marks it as active. Empty for a group beyond
+    /// [SnapshotLimits#GROUPS_MAX].
     private Optional<GroupRebalances> group(String name) {
         if (groups.size() >= SnapshotLimits.GROUPS_MAX && !groups.containsKey(name)) {
             return Optional.empty();
@@ -53,7 +55,7 @@ final class GroupEpisodes implements Copyable {
         return Optional.of(group);
     }
 
-    /// @param changes those that the event has added
+    /// @param changes the changes that the event has added
     void apply(Event event, List<ClusterChange> changes) {
         timePassed();
         switch (event) {
@@ -74,10 +76,10 @@ final class GroupEpisodes implements Copyable {
         changes.forEach(change -> take(change, event.node()));
     }
 
-    /// For a watched cluster, in place of [#apply]. Only the assignments of two polls can be
-    /// compared.
+    /// Applies an event of a watched cluster, in place of [#apply]. Only the assignments of two
+    /// polls can be compared.
     ///
-    /// @param continues whether the poll follows the one before without a gap
+    /// @param continues whether the poll follows the previous poll without a gap
     void observed(Event event, List<ClusterChange> changes, boolean continues) {
         timePassed();
         if (event instanceof Event.GroupChanged e) {
@@ -107,7 +109,8 @@ final class GroupEpisodes implements Copyable {
         }
     }
 
-    /// Another client with the same `group.instance.id` has taken the member over.
+    /// Whether the client stopped because another client with the same `group.instance.id` took
+    /// over its membership.
     private static boolean isReplaced(Event.ClientStopped event) {
         return event.why() instanceof Reason.ClientFailed(String exception, String _)
                 && exception.equals("FencedInstanceIdException");

@@ -26,14 +26,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// The episodes of one group. An episode begins with a member that joins, leaves or ends, and is
-/// over when the members read their new partitions.
+/// Builds the rebalance episodes of one group. An episode begins with a member that joins, leaves
+/// or ends, and is over when the members read their new partitions.
 ///
 /// The coordinator and the consumers of the app both report that a partition is revoked or
 /// assigned. The first report begins the phase, and the other one continues it.
 final class GroupRebalances implements Copyable {
 
-    /// A stable group whose members fetch nothing for this long has ended its episode.
+    /// The episode of a stable group ends after this time without an event, even if its members
+    /// fetch nothing.
     private static final long SETTLED_MS = 3_000;
 
     private final EpisodeLog log;
@@ -71,7 +72,7 @@ final class GroupRebalances implements Copyable {
         return open;
     }
 
-    /// Takes part in the episode of another group that has the same cause.
+    /// Joins the episode of another group whose rebalance has the same cause.
     void share(EpisodeDraft episode) {
         if (!episode.equals(open)) {
             close();
@@ -106,7 +107,8 @@ final class GroupRebalances implements Copyable {
         owned.forEach((client, ids) -> ids.forEach(id -> formerOwners.put(id, client)));
     }
 
-    /// A cause after the assignment begins another episode.
+    /// Adds a phase for a cause of a rebalance. A cause that comes after the assignment begins a
+    /// new episode.
     PhaseDraft cause(Step step, int coordinator) {
         boolean isOver =
                 open != null
@@ -132,14 +134,16 @@ final class GroupRebalances implements Copyable {
         cause(Step.MEMBER_JOINS, coordinator).by(new Subject.OfClient(client));
     }
 
-    /// In a cooperative rebalance, a member joins again after it has revoked partitions.
+    /// Adds a rejoin as a cause, unless it is part of the open rebalance. In a cooperative
+    /// rebalance, a member joins again after it has revoked partitions.
     void rejoined(String client, int coordinator) {
         if (open == null || (open.has(Step.ASSIGNMENT) && !hasUnowned())) {
             cause(Step.MEMBER_REJOINS, coordinator).by(new Subject.OfClient(client));
         }
     }
 
-    /// A static member does not leave its group when it stops.
+    /// Handles a consumer that begins to stop. A static member does not leave its group then, so it
+    /// counts as missed.
     void stopping(String client) {
         if (owned.containsKey(client) && ended.add(client)) {
             memberGoes(
@@ -177,7 +181,7 @@ final class GroupRebalances implements Copyable {
         phase.move(new Move(EpisodeDraft.subjectOf(id), from, to, false), group);
     }
 
-    /// @param isOfApp whether a client reports its own partitions
+    /// @param isOfApp whether a client belongs to the app, and so reports its own partitions
     /// @param isNews false for a state that the group had before Vitrine saw it
     void changed(Event.GroupChanged now, Predicate<String> isOfApp, boolean isNews) {
         Map<String, Set<TopicPartition>> before = owned;
@@ -228,7 +232,7 @@ final class GroupRebalances implements Copyable {
         }
     }
 
-    /// Whether a partition that had an owner waits for the next one.
+    /// Whether a revoked partition still waits for its next owner.
     private boolean hasUnowned() {
         Set<TopicPartition> all =
                 owned.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
@@ -238,7 +242,8 @@ final class GroupRebalances implements Copyable {
                 && !all.containsAll(formerOwners.keySet());
     }
 
-    /// In the classic protocol, the group's leader computes the assignment.
+    /// The actor that computes the assignment: the group's leader in the classic protocol,
+    /// otherwise the coordinator.
     private Subject assignor() {
         Event.GroupChanged now = requireNonNull(state);
         return now.members().stream()
@@ -280,14 +285,16 @@ final class GroupRebalances implements Copyable {
         }
     }
 
-    /// A consumer of the app has got partitions.
+    /// Handles the report of one of the app's consumers that it has got its partitions.
     void confirmed(String client) {
         if (unconfirmed.remove(client) && open != null) {
             open.reach(Step.ASSIGNMENT, coordinator());
         }
     }
 
-    /// @param committed gives the partitions for which the group has an offset
+    /// Adds a member's first fetch after its assignment to the reading phase.
+    ///
+    /// @param committed supplies the partitions for which the group has an offset
     void fetched(String client, Supplier<Set<TopicPartition>> committed) {
         if (open == null
                 || isRebalancing()

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Reads the partitions that an event names by topic.
+/// Converts an event's partition numbers by topic into a sorted set of partitions.
 final class Partitions {
 
     private Partitions() {}

@@ -18,7 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The episodes of brokers that start again, resume or are reconnected, until they are in sync.
+/// Builds the episodes of brokers that start again, resume or are reconnected, until they are in
+/// sync.
 final class Returns implements Copyable {
 
     private final EpisodeLog log;
@@ -62,7 +63,7 @@ final class Returns implements Copyable {
         }
     }
 
-    /// The broker fails again.
+    /// Closes the broker's return, because the broker fails again or begins another return.
     void end(int broker) {
         Return ended = open.remove(broker);
         if (ended != null) {
@@ -70,13 +71,15 @@ final class Returns implements Copyable {
         }
     }
 
-    /// Null if the broker has not returned since its last failure.
+    /// The episode of the broker's return; null if the broker has not returned since its last
+    /// failure.
     @Nullable EpisodeDraft of(int broker) {
         Return found = open.get(broker);
         return found == null ? null : found.episode;
     }
 
-    /// A broker deletes or appends records.
+    /// Adds a truncation or an append to the return of a broker that is not in sync for this
+    /// partition yet.
     ///
     /// @param step [Step#TRUNCATION] or [Step#COPYING]
     void changeLog(Step step, int broker, String topic, int number) {
@@ -99,7 +102,8 @@ final class Returns implements Copyable {
         }
     }
 
-    /// Call it for each change of a partition.
+    /// Tracks the partitions for which returning brokers get in sync. Call for each change of a
+    /// partition.
     void changed(ClusterChange change, Event.PartitionChanged before, Event.PartitionChanged now) {
         TopicPartition id = new TopicPartition(now.topic(), now.partition());
         open.forEach((broker, found) -> {

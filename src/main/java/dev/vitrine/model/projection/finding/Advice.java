@@ -6,10 +6,10 @@ import dev.vitrine.support.text.Message;
 
 import java.util.List;
 
-/// Something that Vitrine tells a user to do. Advice is a claim: it is given only in a state in
-/// which it helps, and `AdviceTest` demands a test that follows it.
+/// A recommendation to the user. Vitrine gives it only in a state in which it helps, and
+/// `AdviceTest` demands a test that follows it.
 public enum Advice {
-    /// The repairs of a fault. This and the next four have only a button.
+    /// The repairs of a fault. This constant and the next four have a button, but no sentence.
     REPAIR,
     RESTART_CLIENT,
     RESUME_CLIENT,
@@ -22,7 +22,7 @@ public enum Advice {
     ACKS_ALL,
     IDEMPOTENCE,
     READ_COMMITTED,
-    /// It has only a button, like the next one.
+    /// This constant and the next have a button, but no sentence.
     READ_FROM_START,
     RESTART_PRODUCER,
     NEW_GROUP,
@@ -46,7 +46,8 @@ public enum Advice {
         };
     }
 
-    /// Its sentence, with the names of a client's library; empty if it has only a button.
+    /// The advice as a sentence, with the names of the client's library; empty if there is only a
+    /// button.
     Message text(Library library) {
         return switch (this) {
             case REPAIR,

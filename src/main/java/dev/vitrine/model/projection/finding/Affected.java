@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 /// The partitions that suffer one harm from one cause.
 ///
 /// @param cause null if it is not known
-/// @param reasons of the first partition
+/// @param reasons the wait reasons of the first partition
 record Affected(List<PartitionView> partitions, @Nullable Cause cause, List<Wait> reasons) {
-    /// Sorts partitions by their cause. Those without a reason are left out.
+    /// Groups partitions by their cause. Partitions without a wait reason are left out.
     static Stream<Affected> of(
             Snapshot now,
             Stream<PartitionView> all,
@@ -57,7 +57,7 @@ record Affected(List<PartitionView> partitions, @Nullable Cause cause, List<Wait
         return partitions.stream().map(PartitionWaits::subject);
     }
 
-    /// @param who come before the partitions among its subjects
+    /// @param who the subjects that come before the partitions in the trouble
     Trouble trouble(Kind kind, Message harm, Subject... who) {
         return Trouble.of(kind, harm, Stream.concat(Stream.of(who), subjects()))
                 .because(
@@ -65,8 +65,9 @@ record Affected(List<PartitionView> partitions, @Nullable Cause cause, List<Wait
                         PartitionWaits.named(partitions.stream().limit(1).toList(), reasons));
     }
 
-    /// The sentence for the first reason that has the cause below it. Empty if the partition lacks
-    /// a leader or replicas: [ClusterTroubles] says that.
+    /// The sentence that links the cause to the harm, from the first reason that is only a
+    /// consequence. Empty if the partition lacks a leader or replicas: [ClusterTroubles] reports
+    /// that.
     static Message step(List<Wait> reasons, @Nullable Cause cause) {
         return reasons.stream()
                 .flatMap(each ->

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// Finds faults of the network and of machines, and running brokers that have no work.
 ///
-/// @param troubles a fault that is the cause of one needs no finding of its own
+/// @param troubles the present troubles; a fault that causes one of them gets no finding of its own
 record BrokerFindings(Snapshot now, List<Trouble> troubles) {
     Stream<Finding> find() {
         List<PartitionView> partitions = now.partitionsOfUsers();
@@ -100,7 +100,8 @@ record BrokerFindings(Snapshot now, List<Trouble> troubles) {
                                 .advising(Advice.LEAD_AGAIN, Library.OTHER));
     }
 
-    /// A paused broker reads no request, so nothing else shows that a program waits for it.
+    /// Reports the outside programs that are connected to a paused broker. The broker reads no
+    /// request, so nothing else shows that they wait.
     private Optional<Finding> paused(NodeView node) {
         List<Subject.OfClient> programs =
                 now.clients().stream()

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Would the cluster bear the next fault? Finds controllers, leaders, replicas and coordinators
-/// that do not work.
+/// Finds the troubles of the cluster itself: controllers, leaders, replicas and coordinators that
+/// do not work. They decide whether the cluster would survive the next fault.
 record ClusterTroubles(Snapshot now, Waits waits) {
     private static final String BROKER_SESSION = "broker.session.timeout.ms";
 
@@ -79,7 +79,8 @@ record ClusterTroubles(Snapshot now, Waits waits) {
         return Trouble.of(kind, harm, Stream.concat(nodes, others)).because(cause, reasons);
     }
 
-    /// Without the step a student would think that a leader needs a majority of the brokers.
+    /// The trouble of a lost controller majority. It has a second line, because a student would
+    /// otherwise think that a partition's leader needs a majority of the brokers.
     private Optional<Trouble> noMajority() {
         List<Wait> reasons = waits.nodes().noMajority();
         if (reasons.isEmpty()) {
@@ -154,7 +155,7 @@ record ClusterTroubles(Snapshot now, Waits waits) {
         return them.partitions().stream().allMatch(each -> each.replicas().size() == 1);
     }
 
-    /// The question is why the other brokers do not help.
+    /// Adds the explanation that no other broker can take over, because there is only one replica.
     private Trouble withOneReplica(Trouble found, Affected them) {
         int node = them.first().replicas().getFirst();
         return found.explained(
@@ -193,7 +194,8 @@ record ClusterTroubles(Snapshot now, Waits waits) {
         return partition.isr().size() < SettingsFold.minInSyncOf(now, partition);
     }
 
-    /// Its second line has `min.insync.replicas`, so each value is a trouble of its own.
+    /// The troubles of partitions below `min.insync.replicas`. The second line names the value, so
+    /// each value gets its own trouble.
     private Stream<Trouble> tooFewInSync() {
         return now.partitionsOfUsers().stream()
                 .filter(each -> lacksReplicas(each) && hasTooFew(each))
@@ -216,14 +218,16 @@ record ClusterTroubles(Snapshot now, Waits waits) {
                                                 SettingsFold.minInSyncOf(now, them.first()))));
     }
 
-    /// A follower that only catches up is no trouble while enough others are in sync.
+    /// The trouble of under-replicated partitions that still have enough in-sync replicas. Empty
+    /// without a cause, as for a follower that only catches up.
     private Optional<Trouble> fewerInSync(Affected them) {
         return them.cause() == null
                 ? Optional.empty()
                 : Optional.of(them.trouble(Kind.FEWER_IN_SYNC, outOfSync(them)));
     }
 
-    /// The sentence has numbers only if they are true of all partitions.
+    /// Describes the missing in-sync replicas. The text has numbers only if they are true of all
+    /// partitions.
     private Message outOfSync(Affected them) {
         int inSync = them.first().isr().size();
         int replicas = them.first().replicas().size();

@@ -32,21 +32,23 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Finds why one consumer gets nothing, only some records, or some twice.
+/// Finds why one consumer gets no records, only some records, or some records twice.
 record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
-    /// A consumer has got nothing for this long before that is worth a sentence.
+    /// A consumer must have got no record for this long before that is reported.
     private static final long IDLE_MS = 1_000;
 
-    /// Longer than Kafka's default of `auto.commit.interval.ms`, so that no usual consumer counts.
+    /// The time after which a missing fetch or commit is reported. It exceeds Kafka's default of
+    /// `auto.commit.interval.ms`, so that no healthy consumer is reported.
     static final long OVERDUE_MS = 8_000;
 
     /// A consumer fetches within this time after a rebalance.
     private static final long AFTER_REBALANCE_MS = 1_500;
 
-    /// How long a jump, or the last of several rejoins, counts.
+    /// For how long an offset jump, or the last of several rejoins, is reported.
     private static final long RECENT_MS = 30_000;
 
-    /// More than two of Kafka's intervals between automatic commits.
+    /// The time after which an unchanged commit is reported: more than two of Kafka's intervals
+    /// between automatic commits.
     private static final long STANDS_MS = 11_000;
 
     /// A consumer that leaves this soon after its first records may not have seen them.
@@ -90,12 +92,12 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
         return client.readings().values();
     }
 
-    /// Whether no request of this client is missing.
+    /// Whether all requests of this client were recorded, without sampling.
     private boolean isSeenWhole() {
         return now.usage().completeFromMs() < client.sinceMs();
     }
 
-    /// When something has lasted for a time, or the client left before that.
+    /// The time `ms` after `fromMs`, or the time at which the client left, if that is earlier.
     private long dueAt(long fromMs, long ms) {
         return client.hasLeft() ? Math.min(client.leftAtMs(), fromMs + ms) : fromMs + ms;
     }
@@ -269,8 +271,9 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
         return Library.of(now, client.name());
     }
 
-    /// Compares what it has fetched with what its group has committed. Markers and aborted records
-    /// leave a gap that no program commits.
+    /// Finds a committed offset that stays behind the consumer's fetch position. Skips partitions
+    /// with markers after the commit: markers and aborted records leave a gap that no program
+    /// commits.
     private Optional<Finding> commitStands() {
         GroupView group = client.isInApp() || client.hasLeft() ? null : now.group(client.group());
         for (Lag lag : group == null ? List.<Lag>of() : group.lags()) {
@@ -315,8 +318,9 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
         return Optional.empty();
     }
 
-    /// A consumer that has stopped fetching, and still commits, still runs its loop. Then its
-    /// commit says more than [#notFetching], and takes that place without waiting longer.
+    /// The time from which an unchanged commit is reported. A consumer that has stopped fetching,
+    /// but still commits, still runs its loop. Then this finding says more than [#notFetching], and
+    /// replaces it without a longer wait.
     private long standsFrom(long fromMs) {
         long dueMs = Math.max(fromMs, now.usage().completeFromMs()) + STANDS_MS;
         return client.committedAtMs() < fromMs + IDLE_MS
@@ -392,7 +396,8 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                                 + " exception.")));
     }
 
-    /// The first moment at which it had a partition that it still had after its last fetch.
+    /// The earliest time at which the consumer got a partition that it still owned after its last
+    /// fetch.
     private OptionalLong ownerSinceMs(GroupView group) {
         List<String> ids =
                 group.members().stream()
@@ -441,7 +446,8 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                         spelled("enable.auto.commit"))));
     }
 
-    /// A library fetches ahead, so its program may never have got these records.
+    /// The finding for a consumer that left right after its first records. A library fetches ahead,
+    /// so the program may never have got them.
     private Finding leftAtOnce(long sinceMs) {
         Finding found =
                 found(
@@ -469,7 +475,8 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                         spelled("enable.auto.commit")));
     }
 
-    /// A transactional producer commits for its consumer.
+    /// Whether the group's commit is beyond the offset at which this consumer began. For example, a
+    /// transactional producer commits for its consumer.
     private boolean isCommittedByOthers(Lag lag) {
         FetchPosition reading = client.readings().get(lag.id());
         return reading != null && lag.committed() > reading.start();

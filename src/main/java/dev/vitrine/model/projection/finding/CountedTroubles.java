@@ -18,10 +18,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Did each group get each record once, and has a producer given up records, or stored them twice?
-/// The answers are in the [RecordTotals].
+/// Finds the troubles that the [RecordTotals] count: groups that did not get each record exactly
+/// once, and producers that gave up records or stored them twice.
 ///
-/// @param standing the troubles that go on. Their causes have not ended
+/// @param standing the ongoing troubles, whose causes have not ended
 record CountedTroubles(Snapshot now, List<Trouble> standing) {
     Stream<Trouble> find() {
         return now.diagnostics().totals().all().entrySet().stream()
@@ -57,7 +57,8 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                                                                 total.records()))));
     }
 
-    /// The harms of a deleted group are gone with it.
+    /// Whether a total is still reported. The totals of a deleted group are not; those of producers
+    /// always are.
     private boolean exists(RecordTotals.Key key) {
         return key.kind() == RecordTotals.Kind.FAILED
                 || key.kind() == RecordTotals.Kind.STORED_AGAIN
@@ -65,7 +66,8 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                 || now.client(key.name()) != null;
     }
 
-    /// Adds the number that the score has.
+    /// Appends a sentence with the total number of records, including earlier ones, as the score
+    /// shows it.
     static Trouble inAll(Trouble trouble, long records) {
         return trouble.explained(
                 trouble.setting(),
@@ -73,7 +75,7 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                         trouble.step(), Message.of("With earlier ones, that makes %s.", records)));
     }
 
-    /// @param hasCause whether a deeper cause than its way is known
+    /// @param hasCause whether a cause is known beyond the total's way
     private Optional<Trouble> of(
             RecordTotals.Key key, Total total, long records, boolean hasCause) {
         String name = key.name();
@@ -130,7 +132,8 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
         };
     }
 
-    /// Compaction and forgotten markers leave offsets without a record.
+    /// Whether the topic may have offsets without a record, from compaction or from markers that
+    /// the snapshot no longer keeps.
     private boolean hasUnknownGaps(String topic) {
         return Stream.ofNullable(now.topic(topic))
                 .flatMap(each -> each.partitions().stream())
@@ -141,7 +144,8 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                                         >= SnapshotLimits.LOG_TRANSACTIONS_MAX);
     }
 
-    /// A producer that is closed or aborts drops records on purpose.
+    /// The trouble of a producer's failed records. Empty if the way is unknown: a producer that is
+    /// closed or aborts drops records on purpose.
     private Optional<Trouble> gaveUp(String producer, Message amount, Total total) {
         if (total.way() == RecordTotals.Way.UNKNOWN) {
             return Optional.empty();
@@ -270,7 +274,8 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                                 NameLists.of(spared), spared.size()));
     }
 
-    /// The other readers of topics with aborted records that have got none of them.
+    /// The other readers of topics with aborted records that have read no aborted record, because
+    /// they use `read_committed`.
     private List<String> spared(String reader) {
         RecordTotals totals = now.diagnostics().totals();
         Set<String> topics =

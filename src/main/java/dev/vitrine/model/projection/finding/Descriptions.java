@@ -14,12 +14,13 @@ import dev.vitrine.support.text.Message;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Says what a thing is and does. That is the answer to "why?" where nothing is wrong.
+/// Describes the present state of the cluster, a node, a topic or a group. This is the answer to
+/// "why?" where nothing is wrong.
 record Descriptions(Snapshot now) {
-    /// A cluster with more topics or groups describes only the first ones.
+    /// The maximum number of topics, and of groups, in the description of the cluster.
     private static final int THINGS_MAX = 10;
 
-    /// Empty for a client: its account describes it.
+    /// Describes a subject. Empty for a client, which its account describes.
     Stream<Finding> of(Subject subject) {
         return switch (subject) {
             case Subject.OfCluster _ ->

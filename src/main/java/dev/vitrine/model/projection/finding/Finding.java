@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A statement that holds at one moment.
+/// A statement about the cluster that holds at one moment.
 ///
-/// @param subjects what it is about, the main one first
-/// @param evidence what was seen; its values are the names and numbers
-/// @param sinceMs when it began to hold; 0 if that is not known
-/// @param trouble what it says, if it says one
+/// @param subjects the subjects of the statement, the main one first
+/// @param evidence the sentence on what was observed; its values are the names and numbers
+/// @param sinceMs when the statement began to hold; 0 if that is not known
+/// @param trouble the trouble that the finding reports; null for other findings
 public record Finding(
         Kind kind,
         List<Subject> subjects,
@@ -26,19 +26,20 @@ public record Finding(
         long sinceMs,
         List<Wait> causes,
         @Nullable Trouble trouble) {
-    /// A place in the log of a node. A snapshot does not have the content.
+    /// The position of a record in the log of a node. A snapshot does not have the record's
+    /// content.
     public record RecordAt(TopicPartition id, int node, long offset) {}
 
     public enum Level {
-        /// A healthy cluster with healthy programs has none.
+        /// A healthy cluster with healthy programs has no finding of this level.
         PROBLEM,
-        /// It often surprises, and may be intended.
+        /// A behaviour that often surprises, but may be intended.
         REMARK,
         /// A remark that only *Why?* and the command line show.
         DETAIL
     }
 
-    /// The most serious one first.
+    /// The kinds of findings, ordered with the most serious first.
     public enum Kind {
         NOT_WATCHED(Level.PROBLEM, ""),
         NO_ANSWER(Level.PROBLEM, ""),
@@ -59,7 +60,7 @@ public record Finding(
         NO_LEADER(Level.PROBLEM, "unclean-election"),
         TOO_FEW_IN_SYNC(Level.PROBLEM, "too-few-replicas"),
         FOLLOWER_DOWN(Level.PROBLEM, "high-watermark"),
-        /// Nothing shows whether the program has records that wait.
+        /// An outside producer cannot write. Vitrine cannot see whether it has records that wait.
         CANNOT_WRITE(Level.PROBLEM, ""),
         NO_COORDINATOR(Level.PROBLEM, ""),
         MEMBER_VANISHED(Level.PROBLEM, "members-that-stay"),
@@ -82,7 +83,7 @@ public record Finding(
         FEWER_IN_SYNC(Level.REMARK, "kill-the-leader"),
         /// A fault of the network that harms nothing so far.
         LINK_FAULT(Level.REMARK, ""),
-        /// The same for a disk or a clock.
+        /// A fault of a disk or a clock that harms nothing so far.
         MACHINE_FAULT(Level.REMARK, ""),
         REBALANCING(Level.REMARK, "four-cooks"),
         SEEN_MOVING(Level.REMARK, "moving-partitions"),
@@ -105,7 +106,7 @@ public record Finding(
         PAUSED(Level.REMARK, "lag-grows"),
         NOT_VISIBLE(Level.REMARK, ""),
         CONNECTED_TO_PAUSED(Level.DETAIL, ""),
-        /// What is left of a trouble that has ended.
+        /// The remaining harm of a trouble that has ended.
         EARLIER_HARM(Level.DETAIL, ""),
         RECORDS_FAILED(Level.DETAIL, ""),
         ASKED_AND_LEFT(Level.DETAIL, "batching"),
@@ -128,7 +129,7 @@ public record Finding(
             return level;
         }
 
-        /// The id of the lesson that teaches it; empty for none.
+        /// The id of the lesson that teaches this kind; empty for none.
         public String lesson() {
             return lesson;
         }
@@ -146,7 +147,9 @@ public record Finding(
         return with(hints.explained(name, how));
     }
 
-    /// For a finding whose cause a broker cannot see.
+    /// Adds the possible causes, for a finding whose cause a broker cannot see.
+    ///
+    /// @param name the related setting or call; empty for none
     Finding guessing(String name, Message causesThatFit) {
         return with(hints.explained(name, hints.step()).guessing(causesThatFit));
     }
@@ -168,7 +171,7 @@ public record Finding(
         return hints.step();
     }
 
-    /// The same with the guess, for *Why?*.
+    /// The second line followed by the possible causes, for *Why?*.
     public Message details() {
         return Hints.sentences(hints.step(), hints.guess());
     }
@@ -181,8 +184,8 @@ public record Finding(
         return hints.record();
     }
 
-    /// The id of the lesson that teaches it; empty for none. A harm that many causes have is taught
-    /// by the lesson of its next lesser harm.
+    /// The id of the lesson that teaches this finding; empty for none. A harm with many possible
+    /// causes has no lesson, and uses that of its next lesser harm.
     public String lesson() {
         return trouble == null || kind == Kind.EARLIER_HARM
                 ? kind.lesson
@@ -212,13 +215,13 @@ public record Finding(
         return kind.level == Level.PROBLEM;
     }
 
-    /// Whether it says that something cannot go on. The others describe what works.
+    /// Whether the finding says that something is blocked. Other findings describe what works.
     public boolean isWait() {
         return isProblem() || kind == Kind.WAITS || (kind == Kind.STATE && !causes.isEmpty());
     }
 
-    /// Whether the sentence below the stage says it for as long as it holds. That includes a
-    /// program from outside that does not get on, although a broker sees no cause for it.
+    /// Whether the sentence below the stage shows the finding for as long as it holds. That
+    /// includes an outside program that makes no progress, although a broker sees no cause.
     public boolean isStanding() {
         return isProblem()
                 || kind == Kind.NOT_FETCHING
@@ -226,13 +229,14 @@ public record Finding(
                 || (trouble != null && kind != Kind.EARLIER_HARM);
     }
 
-    /// When its cause began, if it has a known one.
+    /// When the cause began. Without a known cause, when the finding began.
     public long causedAtMs() {
         Cause cause = trouble == null ? null : trouble.cause();
         return cause == null ? sinceMs : cause.sinceMs();
     }
 
-    /// A partition, its replicas and its topic share their findings.
+    /// Whether the finding is about the subject. A partition, its replicas and its topic share
+    /// their findings.
     boolean concerns(Subject asked) {
         return switch (asked) {
             case Subject.OfCluster _ -> true;

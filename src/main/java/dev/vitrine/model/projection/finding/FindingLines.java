@@ -15,11 +15,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Findings as lines for a terminal, in English.
+/// Formats findings as lines for a terminal, in English.
 public final class FindingLines {
     private FindingLines() {}
 
-    /// The clients, groups, topics, partitions and nodes that have a name.
+    /// Finds the clients, groups, topics, partitions and nodes with this name.
     public static List<Subject> named(Snapshot now, String name) {
         List<Subject> all = new ArrayList<>();
         Stream.of(
@@ -52,7 +52,7 @@ public final class FindingLines {
         return all;
     }
 
-    /// One line, also if a client has put a line break into its name.
+    /// Formats a finding as exactly one line, even if a client's name has a line break.
     public static String of(Finding finding) {
         String text = finding.evidence().toString();
         if (finding.kind() == Finding.Kind.WAITS) {
@@ -81,8 +81,8 @@ public final class FindingLines {
         return (finding.isProblem() ? "problem: " : "remark: ") + printable(text);
     }
 
-    /// The findings about some things, and then the accounts of the clients among them. An answer
-    /// is never empty.
+    /// Lists the findings about the subjects, and then the accounts of the clients among them. The
+    /// result is never empty.
     ///
     /// @param contents describes a record that a finding points at; empty if it cannot be read
     public static List<String> why(

@@ -22,15 +22,16 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Finds all that is worth saying about a snapshot. The same snapshot gives the same findings.
+/// Computes all findings of a snapshot. The same snapshot gives the same findings.
 public final class Findings {
     private final Snapshot now;
     private final Waits waits;
 
-    /// The worst first, each harm on its own.
+    /// The troubles, the worst first, and not merged by cause.
     private final List<Trouble> troubles;
 
-    /// Those that are no trouble. Some are said only when the user asks about their subject.
+    /// The findings that are not troubles. Some are shown only when the user asks about their
+    /// subject.
     private final List<Finding> others;
 
     private final List<Finding> all;
@@ -66,7 +67,7 @@ public final class Findings {
         all = ranked(troubles, others.stream().filter(this::isSaidUnasked));
     }
 
-    /// These remarks say less than a trouble of the same subject.
+    /// Whether a trouble of the same subject makes this finding redundant.
     private boolean isSaidByTrouble(Finding finding) {
         return troubles.stream()
                 .filter(each ->
@@ -105,8 +106,9 @@ public final class Findings {
                 .toList();
     }
 
-    /// A broker without replicas and an open segment are usual. They matter after the user has
-    /// added or emptied the broker, or has changed the topic's settings.
+    /// Whether a finding is shown without the user asking. A broker without replicas and an open
+    /// segment are usual. They matter only after the user has added or emptied the broker, or has
+    /// changed the topic's settings.
     private boolean isSaidUnasked(Finding finding) {
         LastAction last = now.diagnostics().lastAction();
         return switch (finding.kind()) {
@@ -130,8 +132,8 @@ public final class Findings {
         return new Findings(now);
     }
 
-    /// Only the troubles and findings that pass a test. A harm that is left out does not hide a
-    /// lesser one of the same cause.
+    /// Returns the troubles and findings that match the predicate. A harm that is filtered out does
+    /// not hide a lesser harm of the same cause.
     public List<Finding> only(Predicate<Finding> isWanted) {
         List<Trouble> harms =
                 troubles.stream().filter(each -> isWanted.test(each.finding(each.kind()))).toList();
@@ -148,12 +150,14 @@ public final class Findings {
         return all;
     }
 
-    /// Each harm on its own, the worst first. Past harms are among them, however old they are.
+    /// The troubles, the worst first, and not merged by cause. Past harms are among them, however
+    /// old they are.
     public List<Trouble> troubles() {
         return troubles;
     }
 
-    /// The answer to "why?": the findings about one thing, why it waits, and what it is and does.
+    /// The answer to "why?" for one subject: its findings, its reasons to wait, and its
+    /// description.
     public List<Finding> about(Subject subject) {
         Subject asked = subject instanceof Subject.OfMember member ? clientOf(member) : subject;
         if (now.isWatched()) {
@@ -173,7 +177,8 @@ public final class Findings {
                                         .filter(it -> it.finding(it.kind()).concerns(asked))
                                         .toList(),
                                 others.stream().filter(it -> it.concerns(asked)))) {
-            // The tree of the thing itself follows, and has the same reasons.
+            // Omit the trouble's reasons: the subject's own tree of waits follows, and has the same
+            // ones.
             found.add(hasTree && each.trouble() != null ? each.because(List.of()) : each);
         }
         for (Wait each : states) {

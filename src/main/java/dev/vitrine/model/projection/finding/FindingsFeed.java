@@ -2,7 +2,7 @@ package dev.vitrine.model.projection.finding;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
 
-/// Gives the findings for each frame of a window, and computes them once for each snapshot.
+/// Caches the findings of the latest snapshot, so that a window can ask for them in each frame.
 public final class FindingsFeed {
     private Snapshot seen = Snapshot.EMPTY;
     private Findings found = Findings.of(seen);

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
 /// Finds what is wrong with the members, the commits and the lag of one group.
 record GroupFindings(Snapshot now, GroupView group) {
 
-    /// A cooperative rebalance has two rounds, and a new member has no partition between them.
+    /// A group counts as settled after it has been stable for this long. A cooperative rebalance
+    /// has two rounds, and a new member has no partition between them.
     private static final long SETTLED_MS = 1_000;
 
     Stream<Finding> find() {
@@ -139,7 +140,7 @@ record GroupFindings(Snapshot now, GroupView group) {
         return !group.isShared() && group.state() == GroupState.STABLE && now.atMs() >= settledMs();
     }
 
-    /// Of the members whose topics are known.
+    /// The subscribed topics of each member. Members with an unknown subscription are left out.
     private Map<MemberView, List<String>> subscriptions() {
         Map<MemberView, List<String>> known = new LinkedHashMap<>();
         group.members()
@@ -154,8 +155,9 @@ record GroupFindings(Snapshot now, GroupView group) {
         return known;
     }
 
-    /// Compares what the members subscribed to with what they were given. Different subscriptions
-    /// are fine while each topic has a reader that wants it.
+    /// Finds partitions without a reader in a group whose members subscribed to different topics.
+    /// Different subscriptions are fine while each partition is assigned to a member that
+    /// subscribed to its topic.
     private Optional<Finding> unreadSubscription() {
         Map<MemberView, List<String>> known = subscriptions();
         if (!isSettled()

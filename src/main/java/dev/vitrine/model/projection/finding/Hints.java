@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 
 /// The parts of a [Finding] that follow its first sentence.
 ///
-/// @param step known facts on how it comes about, and then its advice; may be empty
-/// @param setting the setting or call that decides it; empty for none. A broker does not see the
-///   settings of a client, so no text claims a value for them
-/// @param guess names each cause that fits, where a broker cannot tell them apart. Only *Why?* and
+/// @param step the sentences on how the finding comes about, followed by its advice; may be empty
+/// @param setting the deciding setting or call; empty for none. A broker does not see the settings
+///   of a client, so no text claims a value for them
+/// @param guess names each possible cause, where a broker cannot tell them apart. Only *Why?* and
 ///   `why` show it. It may be empty
-/// @param record the one that is worth a look; null for none
+/// @param record a record that the user should inspect; null for none
 public record Hints(
         Message step,
         String setting,
@@ -36,7 +36,8 @@ public record Hints(
         return new Hints(how, name, advice, guess, record);
     }
 
-    /// Advice that comes after a guess depends on it, and so stands with it.
+    /// Adds advice. If there is a guess, the advice depends on it, so its sentence is appended to
+    /// the guess and not to the step.
     Hints advising(Advice more, Library library) {
         List<Advice> all = Stream.concat(advice.stream(), Stream.of(more)).toList();
         return guess.isEmpty()

@@ -21,9 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Does each reader keep up? Only for a consumer of the app is it known why it does not.
+/// Finds the groups whose lag grows. The cause of a slow consumer is known only if it belongs to
+/// the app.
 ///
-/// @param unread the troubles of readers that get nothing. They explain a lag already
+/// @param unread the troubles of readers that get no records. They explain a lag already
 record LagTroubles(Snapshot now, List<Trouble> unread) {
     /// With fewer records, an uneven spread is chance.
     private static final int SPREAD_RECORDS_MIN = 20;
@@ -50,7 +51,8 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
                 });
     }
 
-    /// What a broker sees of a lag that has grown for long.
+    /// The trouble for a lag that has grown for a long time. It uses only data that a broker can
+    /// see.
     static Trouble of(Snapshot now, GroupView group, Incident growth) {
         Trouble found = lag(group).since(growth.fromMs());
         Message rates =
@@ -91,7 +93,8 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
                 : faster;
     }
 
-    /// Other keys help only if another member would get a part of their records.
+    /// The trouble with a hot key as its cause; empty if this partition has none. Also empty if
+    /// fewer than two members read the topic, because then other keys would not help.
     private static Optional<Trouble> byHotKey(
             Snapshot now, GroupView group, TopicPartition id, Trouble found) {
         Usage.Spread spread = now.usage().spreads().get(id.topic());
@@ -215,7 +218,7 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
                                         canShare)));
     }
 
-    /// The part of a partition in what the app's producers send to its topic by themselves.
+    /// The records per second that the app's producers with a rate send to this partition.
     private double recordsPerSecond(TopicPartition id) {
         Usage.Spread spread = now.usage().spreads().get(id.topic());
         double rate =
@@ -229,7 +232,8 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
         return rate * (spread == null ? shareSinceStart(id) : spread.shareOf(id));
     }
 
-    /// With acks=0 no answer shows where the newest records went.
+    /// The partition's share of all records appended to its topic. This is the fallback for acks=0,
+    /// where no response shows where the newest records went.
     private double shareSinceStart(TopicPartition id) {
         PartitionView partition = now.partition(id);
         long all =

@@ -24,9 +24,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Is each acknowledged record in the leader's log, and does only the leader take records?
+/// Finds acknowledged records that are missing from the leader's log, and producers that still
+/// write to a former leader.
 ///
-/// @param standing the troubles that go on. Their causes have not ended
+/// @param standing the ongoing troubles, whose causes have not ended
 record LossTroubles(Snapshot now, Waits waits, List<Trouble> standing) {
     /// A producer still writes if its last request is younger than this.
     private static final long WRITING_MS = 5_000;

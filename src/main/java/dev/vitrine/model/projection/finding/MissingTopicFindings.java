@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /// Finds clients that ask for the wrong topic, and internal topics that cannot be created.
 record MissingTopicFindings(Snapshot now) {
-    /// A program that has just started may still create its topic, or write to it.
+    /// A client is reported only after this time, because a program that has just started may still
+    /// create its topic, or write to it.
     private static final long STARTING_MS = 2_000;
 
     /// A shorter name is similar to too many others.
@@ -101,7 +102,8 @@ record MissingTopicFindings(Snapshot now) {
                 .anyMatch(log -> log.logEndOffset() > log.logStartOffset());
     }
 
-    /// Names that differ only in their numbers, such as those of retry topics, are meant so.
+    /// Whether one name looks like a typing error of the other. Names that differ only in their
+    /// digits, such as those of retry topics, do not count.
     private static boolean isSimilar(String one, String other) {
         return one.length() >= SIMILAR_CHARS_MIN
                 && Math.abs(one.length() - other.length()) <= 1

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /// Finds the cause of a harm in the present state, at the moment when the harm happens.
 ///
-/// @param state is asked only when a harm has happened
+/// @param state supplies the present snapshot; called only when a harm has happened
 public record PresentCauses(Supplier<Snapshot> state) implements HarmCauses {
     @Override
     public @Nullable Cause ofUnread(String name, TopicPartition id) {

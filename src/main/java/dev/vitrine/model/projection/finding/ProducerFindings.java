@@ -17,12 +17,13 @@ import dev.vitrine.support.text.Message;
 
 import java.util.stream.Stream;
 
-/// Finds why records do not arrive, or arrive in the wrong place.
+/// Finds why a producer's records do not arrive, or arrive in an unexpected partition.
 record ProducerFindings(Snapshot now, Waits waits) {
-    /// How long a producer that has left counts.
+    /// For how long a producer that has left is reported.
     private static final long RECENT_MS = 30_000;
 
-    /// A client may close its first connection before it opens the next.
+    /// A client counts as gone only after this time, because it may close its first connection
+    /// before it opens the next.
     private static final long RECONNECT_MS = 1_000;
 
     Stream<Finding> find() {
@@ -55,13 +56,16 @@ record ProducerFindings(Snapshot now, Waits waits) {
                 && !now.rights().denials().containsKey(client.name());
     }
 
-    /// A tool that only looks at a topic sends the same requests as many producers. The default
-    /// client ids of Java and of kafka-python tell them apart.
+    /// Whether the client's role or name shows a producer. A tool that only inspects a topic sends
+    /// the same requests as many producers. The default client ids of Java and of kafka-python tell
+    /// them apart.
     private static boolean isProducer(ClientActivity client) {
         return client.role() == ClientRole.PRODUCER || client.name().contains("producer-");
     }
 
-    /// kafka-python asks about all topics at its start. Then nothing shows whether it had a record.
+    /// The finding for a client that left without sending a record. If it named no topic, the
+    /// finding is only a remark: kafka-python asks about all topics at its start, so nothing shows
+    /// whether it had a record.
     private Finding leftWithoutSending(ClientActivity client) {
         Subject about = new Subject.OfClient(client.name());
         if (waits.producers().lacksProducerId(client.name())) {

@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Does each subscribed partition have a reader? Finds those from which a group or a consumer gets
-/// nothing.
+/// Finds the subscribed partitions from which a group or a consumer gets no records.
 record ReadTroubles(Snapshot now, Waits waits) {
-    /// A shorter stop is usual: a transaction is open, or a consumer restarts.
+    /// A cause is reported only after this time. A shorter interruption is usual: a transaction is
+    /// open, or a consumer restarts.
     private static final long STOP_MS = 1_000;
 
     Stream<Trouble> find() {
@@ -130,19 +130,22 @@ record ReadTroubles(Snapshot now, Waits waits) {
                                                                                 cause)))));
     }
 
-    /// A throttled consumer still gets records. [WriteTroubles] has it.
+    /// Whether the cause has lasted long enough and is not a quota. A throttled consumer still gets
+    /// records, and [WriteTroubles] reports it.
     private boolean counts(Cause cause) {
         return cause.kind() != Cause.Kind.QUOTA && now.atMs() - cause.sinceMs() >= STOP_MS;
     }
 
-    /// A group that was stopped is at rest when its producers are, too.
+    /// Whether a connected client writes to the first partition's topic. A stopped group is no
+    /// trouble if its producers have stopped, too.
     private boolean isWritten(Affected them) {
         return now.clients().stream()
                 .anyMatch(
                         each -> each.isHere() && each.writes().contains(them.first().id().topic()));
     }
 
-    /// The offsets after the group's commit. Without a commit, those that it has not fetched.
+    /// The number of offsets after the group's commit. Without a commit, the number of offsets that
+    /// the group has not fetched.
     private long waiting(GroupView group, PartitionView partition) {
         ReplicaView log = partition.log(partition.leader());
         long from =

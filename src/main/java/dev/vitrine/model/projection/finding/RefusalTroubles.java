@@ -34,7 +34,8 @@ record RefusalTroubles(Snapshot now, Waits waits) {
                         .map(each -> denied(each.getKey(), each.getValue())));
     }
 
-    /// The refusal that a client gets again and again. A producer tries again within a second.
+    /// A recent refusal of the client with a definite error; empty if there is none. A producer
+    /// retries within a second, so an ongoing refusal stays recent.
     static Optional<Usage.Refused> fresh(Snapshot now, String client) {
         return now.usage().refusals().stream()
                 .filter(each ->
@@ -45,7 +46,8 @@ record RefusalTroubles(Snapshot now, Waits waits) {
                 .findFirst();
     }
 
-    /// Null if the error has several causes, and the state does not show which it was.
+    /// The cause of a refusal. Null if the error has several possible causes, and the state does
+    /// not show which it was.
     static @Nullable Cause cause(Snapshot now, Usage.Refused refused) {
         return kindOf(refused) == Kind.FENCED
                 ? whyFenced(now, refused)
@@ -109,7 +111,8 @@ record RefusalTroubles(Snapshot now, Waits waits) {
                         .guessing(Message.of("The reason: %s.", refused.why()));
     }
 
-    /// The error is the same for both causes. The coordinator knows which it was.
+    /// Explains why a producer was fenced: by a newer producer with its transactional id, or by a
+    /// transaction timeout. The error is the same for both, so this reads the coordinator's state.
     private static Optional<Message> whyFenced(Snapshot now, Usage.Refused refused) {
         Accounts accounts = now.usage().accounts();
         for (TransactionView transaction : now.transactions()) {
@@ -136,7 +139,8 @@ record RefusalTroubles(Snapshot now, Waits waits) {
         return Optional.empty();
     }
 
-    /// Only an injected error, and one about replicas, has a deeper cause than its setting.
+    /// The wait reasons behind a refusal. Only injected errors and `NOT_ENOUGH_REPLICAS` errors
+    /// have a deeper cause than a setting.
     private List<Wait> reasons(Usage.Refused refused) {
         List<Wait> injected = waits.nodes().failing(refused.client());
         ClientView client = now.client(refused.client());
@@ -153,7 +157,7 @@ record RefusalTroubles(Snapshot now, Waits waits) {
                         .toList();
     }
 
-    /// A refusal also concerns the topics and the group of its client.
+    /// The client's topics and group, which a refusal also concerns.
     private Stream<Subject> usedBy(String client) {
         return Stream.ofNullable(now.usage().clients().get(client))
                 .flatMap(its ->

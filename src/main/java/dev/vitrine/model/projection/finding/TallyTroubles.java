@@ -19,11 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Finds the consumers whose [Tally] is out of balance: they fetch one record again and again, or
-/// they commit only some of their partitions. A consumer of the app reports more than its tally
-/// shows.
+/// Finds the outside consumers whose [Tally] shows a trouble: they fetch one record again and
+/// again, or they commit only some of their partitions. It skips the app's consumers, which report
+/// more than a tally shows.
 record TallyTroubles(Snapshot now) {
-    /// A program that seeks back on purpose does that less often.
+    /// The number of repeated fetches in a row that makes a loop. A program that seeks back on
+    /// purpose does so less often.
     private static final int LOOP_TIMES_MIN = 5;
 
     /// A loop has ended when the consumer has not gone back for this long.
@@ -89,7 +90,8 @@ record TallyTroubles(Snapshot now) {
                                 new Finding.RecordAt(id, partition.leader(), repeats.offset())));
     }
 
-    /// A consumer that has never committed may not want to. One that commits has left these out.
+    /// The trouble of a consumer that commits, but leaves out some fetched partitions. Empty if it
+    /// has never committed, because that may be intended.
     private Optional<Trouble> uncommitted(ClientActivity client, ClientAccount account) {
         if (account.tallies().values().stream()
                         .allMatch(each -> each.committed() == Tally.NO_COMMIT)

@@ -22,7 +22,7 @@ record TopicFindings(Snapshot now, TopicView topic) {
 
     private static final double HOT_SHARE = 0.8;
 
-    /// How long a user waits for compaction before that is worth a sentence.
+    /// A compacted log must be this old before the missing compaction is reported.
     private static final long COMPACTION_MS = 10_000;
 
     private static final long WEEK_HOURS = 168;
@@ -112,7 +112,9 @@ record TopicFindings(Snapshot now, TopicView topic) {
                                                     + " producer stays with one for a while.")));
     }
 
-    /// A log reports only small segments. For others, its age and size show that it has only one.
+    /// The finding that retention or compaction cannot act, because all records are in the open
+    /// segment. A log reports only small segments. For other logs, age and size show that there is
+    /// only one segment.
     private Optional<Finding> openSegment(PartitionView partition) {
         ReplicaView log = partition.log(partition.leader());
         PartitionAge age = partition.age();

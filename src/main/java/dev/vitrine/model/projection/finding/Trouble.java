@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 
 /// A harm and its cause. [Troubles] finds them all.
 ///
-/// @param harm without a full stop
-/// @param subjects what suffers it, the main one first
-/// @param records how many it concerns; 0 if that is not known
+/// @param harm the sentence on the harm, without a full stop
+/// @param subjects the affected subjects, the main one first
+/// @param records the number of affected records; 0 if that is not known
 /// @param cause null if it is not known
 /// @param hints how the cause leads to the harm, or how long it lasts
-/// @param sinceMs when it began, or when its last record came to harm; 0 if that is not known
-/// @param isPast whether it has happened to records, and no repair undoes it
-/// @param reasons the tree whose root the cause is; may be empty
+/// @param sinceMs when the harm began, or when its last record came to harm; 0 if that is not known
+/// @param isPast whether the harm has already happened to records, so that no repair undoes it
+/// @param reasons the tree of wait reasons that leads to the cause; may be empty
 /// @param lesser the other harms of the same cause, the worst first
 public record Trouble(
         Kind kind,
@@ -34,7 +34,7 @@ public record Trouble(
         boolean isPast,
         List<Wait> reasons,
         List<Trouble> lesser) {
-    /// The setting of a trouble that other replicas would have prevented.
+    /// The setting that a trouble names if more replicas would have prevented it.
     static final String REPLICATION_FACTOR = "--replication-factor";
 
     static Trouble of(Kind kind, Message harm, Stream<? extends Subject> subjects) {
@@ -51,7 +51,7 @@ public record Trouble(
                 List.of());
     }
 
-    /// `6 records`
+    /// Formats a number of records: `6 records`.
     public static Message amount(long records) {
         return Message.of("%s {record|records}", records);
     }
@@ -61,7 +61,8 @@ public record Trouble(
                 kind, harm, subjects, number, cause, hints, sinceMs, isPast, reasons, lesser);
     }
 
-    /// It begins with its cause, unless it is past.
+    /// Returns a copy with this cause. Unless the trouble is past, it begins no earlier than its
+    /// cause.
     Trouble because(@Nullable Cause root, List<? extends Wait> tree) {
         long fromMs = root == null || isPast ? sinceMs : Math.max(sinceMs, root.sinceMs());
         return new Trouble(
@@ -77,9 +78,9 @@ public record Trouble(
                 lesser);
     }
 
-    /// For a past harm, with the cause that it had when it happened.
+    /// Returns a copy of a past harm with the cause that it had when it happened.
     ///
-    /// @param standing the troubles that go on. If one of them has this cause, it has not ended
+    /// @param standing the ongoing troubles. The cause is marked as ended unless one of them has it
     Trouble becauseOfEarlier(Cause then, List<Trouble> standing) {
         for (Trouble each : standing) {
             if (each.cause != null
@@ -141,7 +142,7 @@ public record Trouble(
         return hints.step();
     }
 
-    /// That decides the step; empty for none.
+    /// The setting or call that decides this trouble; empty for none.
     public String setting() {
         return hints.setting();
     }
@@ -150,25 +151,27 @@ public record Trouble(
         return setting().equals(REPLICATION_FACTOR) ? "kill-the-leader" : kind.lesson();
     }
 
-    /// Itself, and then the lesser ones.
+    /// This trouble, followed by its lesser harms.
     public Stream<Trouble> all() {
         return Stream.concat(Stream.of(this), lesser.stream());
     }
 
-    /// "Harm, because cause."
+    /// The sentence in the form "Harm, because cause."
     public Message sentence() {
         return cause == null
                 ? Message.of("%s.", harm)
                 : Message.of("%s, because %s.", harm, cause.text());
     }
 
-    /// Its own step. Without one, the next harm of the same cause lies between the two.
+    /// The trouble's own step. Without a step, the next lesser harm, which links the cause to this
+    /// harm.
     public Message secondLine() {
         Trouble next = between();
         return next == null ? step() : Hints.sentences(Message.of("%s.", next.harm), next.step());
     }
 
-    /// The same harm of another client explains nothing.
+    /// The lesser harm for the second line; null if there is none or none is needed. It prefers
+    /// another kind, because the same harm of another client explains nothing.
     private @Nullable Trouble between() {
         return !step().isEmpty() || kind == Kind.FEWER_IN_SYNC
                 ? null
@@ -188,7 +191,7 @@ public record Trouble(
                 .toList();
     }
 
-    /// @param as its own kind, or [Kind#EARLIER_HARM]
+    /// @param as the finding's kind: that of this trouble, or [Kind#EARLIER_HARM]
     Finding finding(Kind as) {
         Trouble next = between();
         String setting =

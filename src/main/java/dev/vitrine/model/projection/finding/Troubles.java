@@ -22,21 +22,23 @@ import java.util.stream.Stream;
 /// | Did the group get each record once? | [CountedTroubles], [TallyTroubles] |
 /// | Would the cluster bear the next fault? | [ClusterTroubles] |
 public final class Troubles {
-    /// For so long after its last record, a past harm keeps its rank. Then harms that go on come
-    /// first.
+    /// A past harm keeps its rank for this long after its last record. After that, ongoing harms
+    /// come first.
     private static final long FRESH_MS = 10_000;
 
-    /// At the end of a lesson's step no record is on its way, so a shorter wait counts.
+    /// The wait after which a record counts as stuck at the end of a lesson's step. It is shorter
+    /// than usual, because no record is in flight then.
     private static final long SETTLED_STUCK_MS = 500;
 
     private Troubles() {}
 
-    /// The worst first, each harm on its own. Past harms are among them, however old they are.
+    /// All troubles, the worst first, and not merged by cause. Past harms are among them, however
+    /// old they are.
     static List<Trouble> of(Snapshot now, Waits waits) {
         return of(now, waits, RecordTotals.STUCK_MS);
     }
 
-    /// The same at the end of a lesson's step.
+    /// All troubles at the end of a lesson's step, where records count as stuck sooner.
     public static List<Trouble> ofSettled(Snapshot now) {
         return of(now, new Waits(now), SETTLED_STUCK_MS);
     }
@@ -64,7 +66,8 @@ public final class Troubles {
                 .toList();
     }
 
-    /// The kind at whose place a trouble stands among the findings.
+    /// The kind by which a trouble is sorted among the findings. A past harm gets a lower rank as
+    /// it ages.
     static Kind rank(Trouble trouble, Snapshot now) {
         long ageMs = now.atMs() - trouble.sinceMs();
         if (!trouble.isPast() || ageMs < FRESH_MS) {
@@ -73,9 +76,10 @@ public final class Troubles {
         return ageMs < RecordTotals.RECENT_MS ? Kind.SEEN_UNHEALTHY : Kind.EARLIER_HARM;
     }
 
-    /// Makes one trouble of those with one cause.
+    /// Merges the troubles that have the same cause. The worst of them gets the others as lesser
+    /// harms.
     ///
-    /// @param all the worst first
+    /// @param all the troubles, the worst first
     public static List<Trouble> merged(List<Trouble> all) {
         List<Trouble> merged = new ArrayList<>();
         for (Trouble each : all) {
@@ -92,8 +96,8 @@ public final class Troubles {
         return merged;
     }
 
-    /// A past harm that has lost its rank stays apart from other kinds of harm, so that its count
-    /// stays in view.
+    /// Whether `other` can be merged into `worse`. A past harm is merged only into a harm of the
+    /// same kind at about the same time, so that its count stays visible.
     private static boolean sharesCause(Trouble worse, Trouble other) {
         return worse.cause() != null
                 && other.cause() != null

@@ -19,11 +19,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What can be said about a cluster that is watched from outside.
+/// Computes the findings for a cluster that is watched from outside.
 record WatchedFindings(Snapshot now, Observation seen) {
     List<Finding> find() {
         return Stream.of(
-                        // It explains why a silent broker stays listed, so it comes first.
+                        // A missing controller explains why a silent broker stays listed, so it
+                        // comes first.
                         unseen(each -> each == Event.Unseen.NO_CONTROLLER),
                         silent(true),
                         silent(false),

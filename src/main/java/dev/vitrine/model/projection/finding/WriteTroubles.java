@@ -28,8 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Does each producer get its records stored? Only a producer of the app reports the records that
-/// wait.
+/// Finds producers that cannot store their records, and throttled clients. Only a producer of the
+/// app reports its waiting records.
 ///
 /// @param stuckMs after this time without an acknowledgement, a record is stuck
 record WriteTroubles(Snapshot now, Waits waits, long stuckMs) {
@@ -157,7 +157,8 @@ record WriteTroubles(Snapshot now, Waits waits, long stuckMs) {
                                                 "", Affected.step(them.reasons(), them.cause())));
     }
 
-    /// Whether its requests reach leaders that store them.
+    /// Whether the producer's requests reach leaders that store the records, so that only the
+    /// acknowledgements are missing.
     private boolean isOnlyUnanswered(ClientView producer, Affected them) {
         return !them.partitions().isEmpty()
                 && waits.producers().ofRecords(producer, null).isEmpty()

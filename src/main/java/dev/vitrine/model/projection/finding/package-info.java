@@ -1,5 +1,6 @@
-/// What is wrong or surprising at one moment, as typed values. *Why?* and the command line show
-/// them. So does the sentence below the stage, which also shows news and outcomes. Begin with
-/// [Findings]. Then read [Troubles], which asks the other classes of that name for harms and their
-/// causes. The remaining classes find the mistakes of programs.
+/// Findings: typed statements on what is wrong or surprising at one moment. *Why?* and the command
+/// line show them. So does the sentence below the stage, which also shows news and outcomes.
+///
+/// Begin with [Findings]. Then read [Troubles], which collects harms and their causes from the
+/// classes whose names end in `Troubles`. The remaining classes find the mistakes of programs.
 package dev.vitrine.model.projection.finding;

@@ -14,10 +14,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Knows the offsets of aborted records. Records of other producers can lie within a transaction,
-/// so it follows what the leaders acknowledged.
+/// Tracks the offsets of aborted records. Records of other producers can lie within a transaction's
+/// offsets, so it uses the ranges that the leaders acknowledged.
 public final class AbortedRecordsFold implements Copyable {
-    /// The open and the aborted ranges that are kept of a partition; the oldest are dropped.
+    /// The maximum number of open ranges, and of aborted ranges, per partition. The oldest are
+    /// dropped.
     private static final int RANGES_MAX = 1_024;
 
     record Written(String client, long producerId, TopicPartition id, Range records) {}
@@ -71,7 +72,8 @@ public final class AbortedRecordsFold implements Copyable {
         }
     }
 
-    /// Every replica reports the marker. Only the first one finds open records.
+    /// Closes the open ranges of a transaction, and keeps them if it was aborted. Every replica
+    /// reports the marker; only the first report finds open ranges.
     private void ended(TopicPartition id, Event.LogTransaction transaction) {
         List<Written> all = open.getOrDefault(id, new ArrayList<>());
         Predicate<Written> isIts =
@@ -85,7 +87,8 @@ public final class AbortedRecordsFold implements Copyable {
         all.removeIf(isIts);
     }
 
-    /// Joins it with the range before, which also covers a batch that was sent again.
+    /// Adds a range, and merges it into the same producer's preceding range if they touch or
+    /// overlap. That also covers a batch that was sent again.
     private static void keep(Map<TopicPartition, List<Written>> byPartition, Written next) {
         List<Written> all = byPartition.computeIfAbsent(next.id, _ -> new ArrayList<>());
         Range last =
@@ -110,12 +113,12 @@ public final class AbortedRecordsFold implements Copyable {
         }
     }
 
-    /// Those that the last event has aborted.
+    /// The ranges that the last event has aborted.
     List<Written> newest() {
         return newest;
     }
 
-    /// How many of some offsets have an aborted record.
+    /// The number of aborted records in a range of offsets.
     long among(TopicPartition id, Range offsets) {
         List<Written> all = aborted.get(id);
         return all == null ? 0 : all.stream().mapToLong(each -> offsets.shared(each.records)).sum();

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The part of an account that belongs to one open connection. Its first requests do not show whose
-/// it is, so it takes this part along when [ClientNames] gives it to another client.
+/// The part of an account that belongs to one open connection. The first requests do not identify
+/// the client, so these counts move with the connection when [ClientNames] assigns it to another
+/// client.
 final class AccountConnectionFold implements Copyable {
     final Event.ClientConnected opened;
     final Map<String, Long> errors = new TreeMap<>();
@@ -20,10 +21,11 @@ final class AccountConnectionFold implements Copyable {
     /// Null while its client is not known.
     @Nullable AccountFold account;
 
-    /// The newest one; null before the first.
+    /// The newest declaration of settings; null before the first.
     Event.@Nullable ClientDeclared declared;
 
-    /// A broker handles one request of a connection at a time.
+    /// The request that waits for its response; null for none. A broker handles one request of a
+    /// connection at a time.
     private Event.@Nullable RequestReceived unanswered;
 
     AccountConnectionFold(Event.ClientConnected opened) {

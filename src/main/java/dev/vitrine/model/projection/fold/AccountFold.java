@@ -30,16 +30,19 @@ import java.util.stream.Stream;
 
 /// Computes one [ClientAccount].
 final class AccountFold implements Copyable {
-    /// The most errors, reasons and values of one setting that are told apart.
+    /// The maximum number of distinct errors, of departure reasons, and of values per setting that
+    /// are kept.
     static final int KINDS_MAX = 16;
 
-    /// A record that is made within this time after an answer may have waited for it.
+    /// A record that is created within this time after a response may have waited for that
+    /// response.
     private static final long AFTER_ANSWER_MS = 25;
 
-    /// Two clocks in whole milliseconds differ by this much.
+    /// The tolerance for comparing two clocks that count whole milliseconds.
     private static final long ROUNDING_MS = 2;
 
-    /// The mean of the ages must not overflow, whatever timestamps a client sends.
+    /// The limit for a batch's age, so that the sum of the ages does not overflow with arbitrary
+    /// client timestamps.
     private static final long AGE_MS_MAX = 1L << 41;
 
     private final String name;
@@ -50,18 +53,19 @@ final class AccountFold implements Copyable {
     private final Set<Long> keys = new HashSet<>();
     private final Map<TopicPartition, Tally> tallies = new HashMap<>();
 
-    /// The offsets that it has got without a gap, up to its position, and with `read_uncommitted`.
+    /// For each partition, the gapless range of offsets up to its position that the client fetched
+    /// with `read_uncommitted`.
     private final Map<TopicPartition, Range> unfiltered = new HashMap<>();
 
     private final Map<String, Long> errors = new TreeMap<>();
     private final Map<Reason, Long> departures = new LinkedHashMap<>();
 
-    /// By group, like the next one.
+    /// The newest subscription by group. The next map is by group, too.
     private final Map<String, List<String>> newestSubscriptions = new TreeMap<>();
 
     private final Map<String, List<TopicPartition>> assigned = new TreeMap<>();
 
-    /// Their counts are added when they close.
+    /// The open connections. Their counts are added to the fields when they close.
     private final Set<AccountConnectionFold> open = new LinkedHashSet<>();
 
     private AccountTimesFold times = new AccountTimesFold(0);
@@ -102,7 +106,7 @@ final class AccountFold implements Copyable {
         view = null;
     }
 
-    /// The connection is another client's.
+    /// Removes a connection that has turned out to belong to another client.
     void detach(AccountConnectionFold connection) {
         open.remove(connection);
         times.forgetErrors();
@@ -133,7 +137,7 @@ final class AccountFold implements Copyable {
         connection.errors.forEach((error, answers) -> tally(errors, error, answers, KINDS_MAX));
     }
 
-    /// Takes over the fetches of a consumer that has turned out to be this one.
+    /// Adds the fetches of another account whose consumer has turned out to be this client.
     void addFetchesOf(AccountFold other) {
         Stream.of(Count.FETCHES, Count.FETCHED, Count.FETCHED_ABORTED)
                 .forEach(count -> add(count, other.counts.getOrDefault(count, 0L)));
@@ -156,7 +160,8 @@ final class AccountFold implements Copyable {
         change(id, each -> each.afterStoring(records, isAgain));
     }
 
-    /// Gives the partitions that it has fetched the committed offsets of its groups.
+    /// Copies the committed offsets of the client's groups into the tallies of these partitions, if
+    /// the client has fetched them.
     void updateCommits(Collection<TopicPartition> partitions, GroupsFold groups) {
         for (TopicPartition id : partitions) {
             Tally tally = tallies.get(id);
@@ -262,7 +267,7 @@ final class AccountFold implements Copyable {
         }
     }
 
-    /// How long the oldest record of an answer has been in the log.
+    /// Records how long the oldest record of a fetch response has been in the log.
     private void measureDelay(Event.ResponseSent e, AppendTimesFold appends) {
         long delayMs = -1;
         for (OffsetUse use : e.offsets()) {
@@ -282,7 +287,8 @@ final class AccountFold implements Copyable {
         }
     }
 
-    /// Under heavy load the event of an append has several batches, and so names no client.
+    /// Counts a produce response, and its records that no append has counted. Under heavy load an
+    /// append event has several batches, and so names no client.
     private void acknowledged(Event.ResponseSent e, Set<TopicPartition> counted) {
         storedAtMs = e.atMs();
         add(Count.PRODUCE_REQUESTS, e.records() > 0 ? 1 : 0);
@@ -319,7 +325,7 @@ final class AccountFold implements Copyable {
         }
     }
 
-    /// Records are aborted that it may have got while their transaction was open.
+    /// Counts the aborted records that the client fetched while their transaction was open.
     void aborted(AbortedRecordsFold.Written records) {
         Range got = unfiltered.get(records.id());
         if (got != null) {

@@ -22,7 +22,8 @@ final class AccountTimesFold implements Copyable {
     /// By Kafka's name of the API. The number of names is fixed.
     private final Map<String, Failing> failing = new TreeMap<>();
 
-    /// Among the connections that have closed. An open one may still turn out to be another's.
+    /// The earliest opening time among the closed connections. An open connection may still turn
+    /// out to belong to another client.
     private long connectedAtMs = Long.MAX_VALUE;
 
     private long assignedAtMs = NEVER;
@@ -38,7 +39,8 @@ final class AccountTimesFold implements Copyable {
         this.returns = returns;
     }
 
-    /// The times for a client without a connection that opens one: these, or those of a new start.
+    /// Call when a client without a connection opens one. Returns this fold for a mere reconnect,
+    /// and a new fold if the client has started again.
     AccountTimesFold reconnected(long atMs) {
         return closedAtMs == NEVER || wasCutOff || atMs - closedAtMs <= ClientInstance.RECONNECT_MS
                 ? this
@@ -87,7 +89,7 @@ final class AccountTimesFold implements Copyable {
         }
     }
 
-    /// The errors may have been those of a connection that is another client's.
+    /// Clears the errors, because they may belong to a connection that has moved to another client.
     void forgetErrors() {
         failing.clear();
     }

@@ -28,8 +28,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Computes the [Accounts]. [ClientNames] says whose each connection is. The fold gets the events
-/// with the names of the clients, and before the fold of groups.
+/// Computes the [Accounts]. [ClientNames] decides which client owns each connection. This fold gets
+/// the events with the clients' names filled in, and before the fold of groups.
 public final class AccountsFold implements Copyable {
     private final TopicsFold topics;
     private final GroupsFold groups;
@@ -37,16 +37,17 @@ public final class AccountsFold implements Copyable {
     private final AbortedRecordsFold aborted;
     private final WritesFold writes;
 
-    /// That of the present event, if it is an append for a client.
+    /// The write of the present event; null unless that event appends a client's batch.
     private WritesFold.@Nullable Write write;
 
-    /// At most [SnapshotLimits#CLIENTS_MAX]. A new one replaces the oldest without a connection.
+    /// The accounts by client name, at most [SnapshotLimits#CLIENTS_MAX]. A new account replaces
+    /// the oldest one without a connection.
     private final Map<String, AccountFold> accounts = new LinkedHashMap<>();
 
     private final Map<Wire, AccountConnectionFold> connections = new LinkedHashMap<>();
     private final Map<Wire, List<String>> subscribedOn = new HashMap<>();
 
-    /// By member id, like the next one.
+    /// The subscribed topics by member id. The next map has the client of each member id.
     private final LinkedHashMap<String, List<String>> subscriptions = new LinkedHashMap<>();
 
     private final LinkedHashMap<String, String> members = new LinkedHashMap<>();
@@ -132,7 +133,8 @@ public final class AccountsFold implements Copyable {
         return write == null ? "" : write.client();
     }
 
-    /// Call it after the fold of groups has got the event.
+    /// Updates the committed offsets in the accounts. Call after the fold of groups has applied the
+    /// event.
     public void updateCommits(Event event) {
         switch (event) {
             case Event.OffsetCommitted e ->
@@ -191,7 +193,7 @@ public final class AccountsFold implements Copyable {
         }
     }
 
-    /// Gives a connection to the client with a name, which may be new.
+    /// Assigns a connection to the named client, and creates its account if needed.
     public void attach(int node, long id, String name) {
         on(
                 node,
@@ -205,7 +207,9 @@ public final class AccountsFold implements Copyable {
                 });
     }
 
-    /// @return null if there is no room for a new one
+    /// Finds or creates an account.
+    ///
+    /// @return null if the limit is reached and all accounts have a connection
     private @Nullable AccountFold accountOf(String name, long atMs) {
         if (!accounts.containsKey(name) && accounts.size() == SnapshotLimits.CLIENTS_MAX) {
             accounts.values().stream()
@@ -218,17 +222,18 @@ public final class AccountsFold implements Copyable {
                 : accounts.get(name);
     }
 
-    /// Counts a connection that has closed before it showed whose it was.
+    /// Adds to the named account a connection that closed before its client was identified.
     void countFor(Wire wire, String name) {
         on(wire.node(), wire.connection(), its -> with(name, account -> account.count(its)));
     }
 
-    /// The name is free for another client.
+    /// Removes the account, so that another client can get the name.
     void forget(String name) {
         accounts.remove(name);
     }
 
-    /// A consumer has turned out to be another one.
+    /// Moves the fetches of the account `name` to the account `into`, and removes the first. Call
+    /// when both have turned out to be the same consumer.
     void merge(String name, String into) {
         with(name, gone -> with(into, account -> account.addFetchesOf(gone)));
         forget(name);
@@ -260,7 +265,8 @@ public final class AccountsFold implements Copyable {
         }
     }
 
-    /// A member may join without its id. Its next request on that connection has it.
+    /// Counts a request, and records the owner of a transactional id or the subscription of a
+    /// member. A member may join without its id; its next request on that connection has it.
     private void requested(AccountFold account, Event.RequestReceived e) {
         account.requested(e);
         Event.Sender sender = e.sender();

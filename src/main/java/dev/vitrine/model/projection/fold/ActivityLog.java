@@ -9,13 +9,15 @@ import dev.vitrine.support.text.Message;
 
 import java.util.List;
 
-/// What happened, in words. Each line belongs to one event; the oldest lines are dropped.
+/// The activity list: lines of text that describe events. Each line belongs to one event; the
+/// oldest lines are dropped.
 public final class ActivityLog implements Copyable {
     private final RingBuffer<ActivityLine> lines = new RingBuffer<>(SnapshotLimits.ACTIVITY_MAX);
 
     private boolean isWatched;
 
-    /// The usual lines say that something happened just now, and why. A poll knows neither.
+    /// Ignores all further calls of `emit`, for a watched cluster. Those lines say that something
+    /// happened just now, and why, but a poll knows neither.
     public void takeOnlyObserved() {
         isWatched = true;
     }

@@ -8,21 +8,21 @@ import dev.vitrine.model.projection.snapshot.Copyable;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 
-/// Knows when the leaders appended each offset. It joins old appends, so the age of a record can be
-/// up to an eighth too low.
+/// Tracks when the leaders appended each offset. It merges old appends, so the age of a record can
+/// be up to an eighth too low.
 final class AppendTimesFold implements Copyable {
-    /// The partition that was first written is dropped.
+    /// Beyond this number of partitions, the one that was written first is dropped.
     private static final int PARTITIONS_MAX = 2_000;
 
-    /// The appends that are told apart in one partition.
+    /// The maximum number of separate appends that are kept per partition.
     private static final int APPENDS_MAX = 256;
 
-    /// Appends are joined if their age is this many times the time between them.
+    /// Appends are merged if their age is this many times the time between them.
     private static final int AGE_PER_SPAN = 8;
 
     private final LinkedHashMap<TopicPartition, Appends> partitions = new LinkedHashMap<>();
 
-    /// @param e of a leader
+    /// @param e an append on the partition's leader
     void appended(Event.RecordsAppended e) {
         partitions
                 .computeIfAbsent(new TopicPartition(e.topic(), e.partition()), _ -> new Appends())
@@ -32,7 +32,7 @@ final class AppendTimesFold implements Copyable {
         }
     }
 
-    /// [ClientActivity#NEVER] if that is not known.
+    /// When the leader appended the offset; [ClientActivity#NEVER] if that is not known.
     long appendedAtMs(TopicPartition id, long offset) {
         Appends its = partitions.get(id);
         return its == null ? ClientActivity.NEVER : its.atMs(offset);
@@ -42,7 +42,7 @@ final class AppendTimesFold implements Copyable {
     private static final class Appends implements Copyable {
         private long[] firstOffsets = new long[2];
 
-        /// Of the last append in each range.
+        /// The time of the last append in each range.
         private long[] timesMs = new long[2];
 
         private int size;
@@ -65,7 +65,8 @@ final class AppendTimesFold implements Copyable {
             timesMs[size++] = atMs;
         }
 
-        /// Frees at least a quarter. If joining frees less, the oldest ranges are dropped.
+        /// Merges old ranges to free at least a quarter of the arrays. If merging frees less, the
+        /// oldest ranges are dropped.
         private void joinOld(long nowMs) {
             int kept = 2;
             for (int i = kept; i < size; i++) {

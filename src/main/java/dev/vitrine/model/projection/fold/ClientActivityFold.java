@@ -32,7 +32,7 @@ final class ClientActivityFold implements Copyable {
     private final Map<TopicPartition, Long> listedEnds = new TreeMap<>();
     private final Map<TopicPartition, Long> outOfRange = new TreeMap<>();
 
-    /// The nodes that have a fetch of this client to answer.
+    /// The nodes at which a fetch of this client waits for its response.
     private final Set<Integer> fetchingAt = new TreeSet<>();
 
     private ClientRole role = ClientRole.UNKNOWN;
@@ -50,7 +50,8 @@ final class ClientActivityFold implements Copyable {
     /// The connection of its newest request as a member; null before the first.
     private ClientsFold.@Nullable Wire coordinator;
 
-    /// That connection when it last left its group; null while it is a member.
+    /// The coordinator connection at the time when the client last left its group; null while it is
+    /// a member.
     private ClientsFold.@Nullable Wire leftGroupOn;
 
     private int sessionTimeoutMs;

@@ -12,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An open connection from outside, and what its requests have told about its client.
+/// An open connection from outside, with the facts about its client that its requests have
+/// revealed.
 final class ClientConnection implements Copyable {
     static final int NO_REQUEST = -1;
 
-    /// Of the requests that wait for a client, this many are kept.
+    /// The maximum number of requests that are kept while the connection's client is unknown.
     static final int UNCOUNTED_MAX = 100;
 
-    /// In place of a principal.
+    /// The placeholder for the principal after a failed login.
     static final String LOGIN_FAILED = "?";
 
     private static final String ANONYMOUS = "User:ANONYMOUS";
@@ -29,7 +30,7 @@ final class ClientConnection implements Copyable {
     final String software;
     final long openedAtMs;
 
-    /// Null while it may belong to several.
+    /// The owning client; null while several clients are possible.
     @Nullable ClientInstance client;
 
     /// The requests that came while it had no client.
@@ -39,7 +40,7 @@ final class ClientConnection implements Copyable {
     int firstCorrelationId = NO_REQUEST;
     int lastCorrelationId = NO_REQUEST;
 
-    /// The place of its newest request among those of all connections.
+    /// The sequence number of the newest request, counted over all connections.
     long lastRequest;
 
     boolean produces;
@@ -53,16 +54,17 @@ final class ClientConnection implements Copyable {
 
     String group = "";
 
-    /// Empty while it may still log in.
+    /// The authenticated user; empty while the client may still log in.
     String principal = "";
 
-    /// Of the newest request as a member or producer; null in recordings up to version 8.
+    /// The sender of the newest request as a member or producer; null in recordings up to version
+    /// 8.
     Event.@Nullable Sender sender;
 
-    /// Of the newest Metadata request that named any.
+    /// The topics of the newest Metadata request that named any.
     List<String> topics = List.of();
 
-    /// Of the newest Produce or Fetch request that named any.
+    /// The partitions of the newest Produce or Fetch request that named any.
     List<TopicPartition> partitions = List.of();
 
     ClientConnection(Event.ClientConnected event) {
@@ -72,7 +74,9 @@ final class ClientConnection implements Copyable {
         openedAtMs = event.atMs();
     }
 
-    /// @return whether the request is the first of its kind, which may show whose connection it is
+    /// Updates the fields from a request.
+    ///
+    /// @return whether the request is the first of its kind, which may identify the client
     boolean learn(Event.RequestReceived request, List<TopicPartition> about) {
         ClientRole ofRequest = ClientRole.of(request);
         RequestApi api = RequestApi.of(request.api());
@@ -106,12 +110,15 @@ final class ClientConnection implements Copyable {
         return !wasUsed && (isUsed() || role != before || namesGroup);
     }
 
-    /// Whether it carries records or a membership. Then its client is settled.
+    /// Whether the connection produces, fetches or carries a group membership. Then its client is
+    /// settled.
     boolean isUsed() {
         return produces || fetches || isOfMember;
     }
 
-    /// A client has one connection to a broker for its records, and one to its coordinator.
+    /// Whether both connections serve the same purpose at the same broker, and so belong to
+    /// different clients. A client has one connection to a broker for its records, and one to its
+    /// coordinator.
     boolean competesWith(ClientConnection other) {
         return !other.hasHungUp
                 && !wire.equals(other.wire)

@@ -16,19 +16,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// One producer, consumer or admin client from outside, and the rules for which connections are its
-/// own.
+/// One producer, consumer or admin client from outside, with the rules that decide which
+/// connections belong to it.
 final class ClientInstance implements Copyable {
     /// A client connects again within this time after it lost a connection.
     static final long RECONNECT_MS = 1_000;
 
-    /// This library counts the requests of all connections of a client together, from 0 on.
+    /// The software name of the Java client, which numbers the requests of all its connections
+    /// together, from 0 on.
     private static final String JAVA = "apache-kafka-java";
 
     /// How far apart the correlation ids of two connections of a Java client may be.
     private static final int CORRELATION_GAP_MAX = 8;
 
-    /// A new consumer has sent fewer requests when it joins its group.
+    /// A new consumer has sent at most this many requests when it joins its group.
     private static final int REQUESTS_TO_JOIN_MAX = 100;
 
     /// With more topics than this, a new topic says nothing about a connection.
@@ -41,7 +42,8 @@ final class ClientInstance implements Copyable {
     String group = "";
     String memberId = "";
 
-    /// Whether the coordinator lists it. A client that was killed is listed until its session ends.
+    /// Whether the coordinator lists the client as a member. A killed client is listed until its
+    /// session ends.
     boolean isListed;
 
     private final Set<String> topics = new TreeSet<>();
@@ -88,7 +90,7 @@ final class ClientInstance implements Copyable {
         wasCutOff = hasBrokerEnded;
     }
 
-    /// Takes over what one of its connections has told.
+    /// Copies the facts that one of the client's connections has revealed.
     void learn(ClientConnection connection) {
         role = role.then(connection.role);
         software = software.isEmpty() ? connection.software : software;
@@ -112,7 +114,7 @@ final class ClientInstance implements Copyable {
         }
     }
 
-    /// @param member null when its group does not list it
+    /// @param member null when the group does not list this client
     void listed(Event.@Nullable GroupMember member) {
         isListed = member != null;
         assignment = member == null ? Map.of() : member.assignment();
@@ -156,8 +158,9 @@ final class ClientInstance implements Copyable {
                 .thenComparingLong(each -> -Math.abs(each.startedAtMs - connection.openedAtMs));
     }
 
-    /// The brokers give each member id and producer id to one client. Only producers with the same
-    /// transactional id share theirs.
+    /// Whether the connection's requests carry this client's member id or producer id. The brokers
+    /// give each such id to one client. Only producers with the same transactional id share theirs,
+    /// so these do not count.
     private boolean isNamedBy(ClientConnection connection) {
         Sender sender = connection.sender;
         if (sender == null) {
@@ -177,7 +180,8 @@ final class ClientInstance implements Copyable {
         return assignment.getOrDefault(id.topic(), List.of()).contains(id.partition());
     }
 
-    /// A member that has lost its id is known by the number of its next request.
+    /// Whether this Java member joins its group again on the connection. A member that has lost its
+    /// id is recognized by its next correlation id.
     private boolean joinsAgainOn(ClientConnection connection) {
         return software.startsWith(JAVA)
                 && connection.isOfMember
@@ -195,7 +199,8 @@ final class ClientInstance implements Copyable {
                         <= CORRELATION_GAP_MAX;
     }
 
-    /// Whether it knows the connection's group or topics, or has not shown yet what it does.
+    /// Whether the connection matches this client's group or topics, or the client's role is still
+    /// uncertain.
     private boolean expects(ClientConnection connection) {
         return (!role.isCertain() && !connections.isEmpty())
                 || (!group.isEmpty() && group.equals(connection.group))
@@ -256,7 +261,9 @@ final class ClientInstance implements Copyable {
                 && (hasOne || hasRecordsBesides(connection));
     }
 
-    /// A client asks about a new topic on a connection that it already has.
+    /// Whether an unassigned connection asks only for topics that this client does not use. It then
+    /// belongs to another client, because a client asks about a new topic on a connection that it
+    /// already has.
     private boolean asksForOtherTopics(ClientConnection connection) {
         return connection.client == null
                 && role.isCertain()
@@ -267,7 +274,9 @@ final class ClientInstance implements Copyable {
                 && Collections.disjoint(topics, connection.topics);
     }
 
-    /// A Java client uses each correlation id once.
+    /// Whether the connection begins with the same correlation id as this client's first
+    /// connection. It then belongs to another client, because a Java client uses each correlation
+    /// id once.
     private boolean startsToCount(ClientConnection connection) {
         return software.startsWith(JAVA)
                 && !isClosed()
@@ -278,7 +287,7 @@ final class ClientInstance implements Copyable {
                         .anyMatch(each -> !each.wire.equals(connection.wire));
     }
 
-    /// Whether it closed its last connection itself.
+    /// Whether the client closed its last connection itself.
     private boolean isClosed() {
         return connections.isEmpty() && !wasCutOff;
     }
@@ -289,7 +298,7 @@ final class ClientInstance implements Copyable {
                 && !isCountedOnBy(connection);
     }
 
-    /// Whether it writes or reads on another connection.
+    /// Whether the client produces or fetches on another connection.
     private boolean hasRecordsBesides(ClientConnection connection) {
         return connections.stream()
                 .anyMatch(each ->
@@ -305,7 +314,7 @@ final class ClientInstance implements Copyable {
         return sender.producerId() != Sender.NO_PRODUCER_ID;
     }
 
-    /// An empty text is not known.
+    /// Whether two values are both known and differ. An empty string is an unknown value.
     private static boolean differ(String one, String other) {
         return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
     }

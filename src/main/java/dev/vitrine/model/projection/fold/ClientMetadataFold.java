@@ -93,7 +93,8 @@ public final class ClientMetadataFold implements Copyable {
         final String client;
         final String group;
 
-        /// Whether it is a consumer. Then only the leaders of its own partitions matter.
+        /// Whether the client is a consumer. For a consumer, only the leaders of its assigned
+        /// partitions are compared.
         final boolean reads;
 
         final Map<TopicPartition, Integer> leaders = new TreeMap<>();
@@ -162,7 +163,8 @@ public final class ClientMetadataFold implements Copyable {
             return id.toString();
         }
 
-        /// It cannot be a partition's name, which ends with a digit.
+        /// The key of the assignment in `stale`. It cannot collide with a partition name, which
+        /// ends with a digit.
         private static final String OF_ASSIGNMENT = "assignment";
 
         void compareAssignment(long atMs) {

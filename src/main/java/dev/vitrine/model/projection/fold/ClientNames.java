@@ -17,13 +17,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Gives each outside client a name of its own. Many have the default id of their library, so the
-/// second `rdkafka` is `rdkafka #2`. All folds get events with that name in place of the client id.
+/// Gives each outside client a unique name. Many clients use the default client id of their
+/// library, so the second `rdkafka` becomes `rdkafka #2`. All folds get events with that name in
+/// place of the client id.
 ///
-/// No request names the process that sent it. So a connection belongs to a known client unless
-/// something shows that it does not; [ClientInstance] has the rules. The first requests of a
-/// connection tell little. If it may belong to a client whose role is known, it waits for a request
-/// that tells more, for at most [#UNDECIDED_MS].
+/// No request identifies the process that sent it. So a connection belongs to a known client unless
+/// its requests contradict that; [ClientInstance] has the rules. The first requests of a connection
+/// reveal little. A connection that may belong to a client with a known role stays undecided until
+/// a request reveals its role, for at most [#UNDECIDED_MS].
 public final class ClientNames implements Copyable {
     static final long UNDECIDED_MS = 1_000;
 
@@ -35,7 +36,8 @@ public final class ClientNames implements Copyable {
     /// The connections without a client, oldest first.
     private final List<ClientConnection> undecided = new ArrayList<>();
 
-    /// At most as many as connections; the oldest are dropped.
+    /// The client of each group member. The map has the same size limit as `connections`, and drops
+    /// its oldest entries.
     private final LinkedHashMap<Member, ClientInstance> members = new LinkedHashMap<>();
 
     private long requests;
@@ -47,9 +49,10 @@ public final class ClientNames implements Copyable {
         this.accounts = accounts;
     }
 
-    /// Learns from an event, and returns it with names in place of client ids.
+    /// Updates the clients and connections from an event, and returns the event with unique names
+    /// in place of client ids.
     ///
-    /// @param known the partitions that exist among those that a request names
+    /// @param known filters the partitions of a request down to the existing partitions
     public Event named(
             Event event, Function<Map<String, List<Integer>>, List<TopicPartition>> known) {
         switch (event) {
@@ -123,18 +126,21 @@ public final class ClientNames implements Copyable {
         return event;
     }
 
-    /// The client of a connection; empty for a node, a hidden client, or an unknown one.
+    /// The name of a connection's client; empty for a node, a hidden client, or an unknown
+    /// connection.
     public String nameOf(int node, long id) {
         ClientConnection connection = connections.get(new Wire(node, id));
         return connection == null ? cards.nameOf(node, id) : nameOf(connection);
     }
 
-    /// Whether the cards get this connection from here. Otherwise they go by its client id.
+    /// Whether this class assigns the connection to a client. Otherwise `ClientsFold` assigns it by
+    /// its client id.
     public boolean follows(int node, long id) {
         return connections.containsKey(new Wire(node, id));
     }
 
-    /// Whether it is not known yet whose connection it is. Its requests count for a card later.
+    /// Whether the connection has no client yet. Its requests are counted later, when the client is
+    /// known.
     public boolean isUndecided(int node, long id) {
         ClientConnection connection = connections.get(new Wire(node, id));
         return connection != null && connection.client == null;
@@ -146,7 +152,6 @@ public final class ClientNames implements Copyable {
         }
     }
 
-    // ---- connections ----------------------------------------------------------------------------
 
     private @Nullable ClientConnection connection(int node, long id, String clientId) {
         ClientConnection connection = connections.get(new Wire(node, id));
@@ -197,7 +202,7 @@ public final class ClientNames implements Copyable {
                 || (isFirst && !client.mayOwn(connection))) {
             decide(connection, event.atMs());
         } else if (connection.fetches && client.hasLostCoordinator()) {
-            // Members of two groups may have got each other's connections.
+            // The connections of members of two groups may have been mixed up.
             moveToAnother(
                     connection,
                     each -> each.isAssigned(connection) && !each.hasLostCoordinator(),
@@ -214,7 +219,8 @@ public final class ClientNames implements Copyable {
         }
     }
 
-    /// A client has one user. A refused connection may send nothing more, so it is decided at once.
+    /// Records the principal of a connection. A client has only one principal. A refused connection
+    /// may send no further request, so it gets its client at once.
     private void identified(@Nullable ClientConnection connection, String principal, Event by) {
         if (connection == null) {
             return;
@@ -237,7 +243,8 @@ public final class ClientNames implements Copyable {
         }
     }
 
-    /// Only a request that shows a role brings back a client that had one and has left.
+    /// Assigns the connection to the likeliest client, or to a new client. A client with a known
+    /// role that has left is a candidate only if the connection's role is known too.
     private void decide(ClientConnection connection, long atMs) {
         ClientInstance client =
                 likeliest(
@@ -279,7 +286,9 @@ public final class ClientNames implements Copyable {
         }
     }
 
-    /// @param to null for a new client
+    /// Moves the connection to a client.
+    ///
+    /// @param to null to create a new client
     private void move(ClientConnection connection, @Nullable ClientInstance to, long atMs) {
         undecided.remove(connection);
         ClientInstance from = connection.client;
@@ -338,8 +347,9 @@ public final class ClientNames implements Copyable {
         }
     }
 
-    /// A broker notices late that a connection with a waiting fetch has closed. Until then, the
-    /// next connection of the same member looks like a second consumer without a group.
+    /// Merges a falsely detected consumer back into the group member. A broker notices late that a
+    /// connection with a waiting fetch has closed. Until then, the member's next connection looks
+    /// like a second consumer without a group.
     private void takeBackFetches(ClientInstance member, int node, long atMs) {
         for (ClientInstance other : List.copyOf(instances.values())) {
             ClientConnection only =
@@ -359,7 +369,6 @@ public final class ClientNames implements Copyable {
         }
     }
 
-    // ---- members --------------------------------------------------------------------------------
 
     private Event groupChanged(Event.GroupChanged event) {
         List<Event.GroupMember> named = new ArrayList<>();
@@ -386,7 +395,9 @@ public final class ClientNames implements Copyable {
                 List.copyOf(named));
     }
 
-    /// Older clients join without a member id. Then the coordinator has just taken their request.
+    /// The client name of a group member, or the client id if no client matches. Older clients join
+    /// without a member id. Such a member is matched to the newest joining connection at the
+    /// coordinator.
     private String nameOf(int coordinator, String group, String memberId, String clientId) {
         Member member = new Member(group, memberId);
         ClientInstance client = members.get(member);
@@ -409,7 +420,8 @@ public final class ClientNames implements Copyable {
                 && (sender == null || sender.memberId().isEmpty());
     }
 
-    /// The client that sent the newest request to a node on a connection of some kind.
+    /// The client of the matching connection that sent the newest request to the node. Null if no
+    /// connection matches, or if that connection is undecided.
     private @Nullable ClientInstance latest(
             int node, String clientId, Predicate<ClientConnection> kind) {
         return connections.values().stream()

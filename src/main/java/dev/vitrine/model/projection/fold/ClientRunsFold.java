@@ -12,17 +12,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Computes the [ClientRun] of each client. A number stays when its client is forgotten.
+/// Computes the [ClientRun] of each client. A client's ordinal is kept even after the client is
+/// forgotten.
 public final class ClientRunsFold implements Copyable {
     private static final String TRANSACTIONAL_ID = "transactional.id";
 
-    /// Each of the two has at most [SnapshotLimits#CLIENTS_MAX] names; later ones get no number.
+    /// The ordinals by name. `writers` and `readers` each hold at most [SnapshotLimits#CLIENTS_MAX]
+    /// names; later names get no ordinal.
     private final Map<String, Integer> writers = new TreeMap<>();
 
     private final Map<String, Integer> readers = new TreeMap<>();
     private final Map<String, Run> runs = new TreeMap<>();
 
-    /// The records that each client has sent or read, for at most as many names.
+    /// The number of records that each client has sent or read, for at most `CLIENTS_MAX` clients.
     private final Map<String, Long> totals = new TreeMap<>();
 
     private static final class Run implements Copyable {
@@ -32,7 +34,8 @@ public final class ClientRunsFold implements Copyable {
         boolean hasCrashed;
         List<Event.Count> counts = List.of();
 
-        /// Empty for none, and when a newer producer has taken it over.
+        /// Empty if the client has no transactional id, or if a newer producer has taken the id
+        /// over.
         String transactionalId = "";
 
         int producerEpoch = ClientRun.UNKNOWN;
@@ -63,7 +66,7 @@ public final class ClientRunsFold implements Copyable {
         number(writers, client);
     }
 
-    /// @param records all that a client has sent or read, also in its earlier runs
+    /// @param records the total that the client has sent or read, including its earlier runs
     public void progressed(String client, long records) {
         if (totals.size() < SnapshotLimits.CLIENTS_MAX || totals.containsKey(client)) {
             totals.put(client, records);
@@ -74,7 +77,7 @@ public final class ClientRunsFold implements Copyable {
         number(readers, group);
     }
 
-    /// Other readers come after these groups.
+    /// Sets the ordinals of the given groups. Other known readers get new ordinals after them.
     public void restoreOrdinals(Map<String, Integer> groups) {
         List<String> seen = List.copyOf(readers.keySet());
         readers.clear();
@@ -120,7 +123,7 @@ public final class ClientRunsFold implements Copyable {
         }
     }
 
-    /// Forgets the runs of all other clients.
+    /// Forgets the runs of all clients except the given ones.
     void retain(Set<String> clients) {
         runs.keySet().retainAll(clients);
     }
@@ -129,7 +132,7 @@ public final class ClientRunsFold implements Copyable {
         return readers.getOrDefault(group, ClientRun.UNKNOWN);
     }
 
-    /// @param group empty for none
+    /// @param group empty if the client has no group
     ClientRun view(String client, boolean produces, String group) {
         int ordinal =
                 produces

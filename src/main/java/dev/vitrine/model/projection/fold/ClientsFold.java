@@ -27,11 +27,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The clients of the brokers. A lesson's clients report themselves. Outside clients are known only
-/// from their requests, which also show whether they produce or consume. [ClientNames] says which
-/// connections are whose.
+/// Tracks the clients of the brokers. A lesson's clients report their own state. Outside clients
+/// are known only from their requests, which also show whether they produce or consume.
+/// [ClientNames] assigns connections to outside clients.
 public final class ClientsFold implements Copyable {
-    /// Why an outside client has gone when there is no more to say.
+    /// The default reason for an outside client that has gone.
     public static final Message LEFT = Message.of("not connected");
 
     private static final long FORGET_EVERY_MS = 500;
@@ -64,7 +64,7 @@ public final class ClientsFold implements Copyable {
         client.group = event.group();
         client.settings = new LinkedHashMap<>(event.settings());
         Client before = clients.get(event.client());
-        // A client that starts again keeps its place, and continues its totals.
+        // A restarted client keeps its position in the list, and continues its totals.
         if (before != null) {
             client.lost = before.lost;
             client.produced = client.produces ? before.produced : null;
@@ -124,7 +124,7 @@ public final class ClientsFold implements Copyable {
                         event.node(), event.client(), event.replica(), id));
     }
 
-    /// Whether it is a running client of the app.
+    /// Whether the name belongs to a running client of the app.
     public boolean isOfApp(String name) {
         Client client = clients.get(name);
         return client != null && client.inApp && client.goneAtMs == ClientView.HERE;
@@ -174,7 +174,8 @@ public final class ClientsFold implements Copyable {
         }
     }
 
-    /// @param records negative if lost records are back
+    /// @param records the change in the number of lost records; negative if lost records have
+    ///   reappeared
     public void addLost(String producer, long records) {
         Client client = clients.get(producer);
         if (client == null) {
@@ -209,9 +210,10 @@ public final class ClientsFold implements Copyable {
         attach(new ClientConnection(event), event.clientId(), event.atMs());
     }
 
-    /// Gives a connection to the client with a name, which may be new.
+    /// Assigns a connection to the named client, and creates that client if necessary.
     ///
-    /// @return false if there is no room for it, or if it was closed in a pause
+    /// @return false if the limit of clients or connections is reached, or if the connection was
+    ///   closed during a pause
     boolean attach(ClientConnection connection, String name, long atMs) {
         Client client =
                 isLeftBehind(connection.wire) ? null : seen(name, connection.clientId, atMs);
@@ -227,7 +229,7 @@ public final class ClientsFold implements Copyable {
         return true;
     }
 
-    /// Counts for a client the requests that came before it was known whose connection it is.
+    /// Adds to the client's counters the requests that arrived while the connection was undecided.
     void countEarlierRequests(ClientConnection connection, String name) {
         Client client = clients.get(name);
         if (client != null) {
@@ -241,12 +243,13 @@ public final class ClientsFold implements Copyable {
         client.requestBytes.add(request.api(), request.bytes());
     }
 
-    /// Removes a client whose connections have all turned out to be another one's.
+    /// Removes a client whose connections have all turned out to belong to another client.
     void forget(String name) {
         clients.remove(name);
     }
 
-    /// The client of a connection; empty for a node, a hidden client, or an unknown one.
+    /// The name of a connection's client; empty for a node, a hidden client, or an unknown
+    /// connection.
     public String nameOf(int node, long connection) {
         return connections.getOrDefault(new Wire(node, connection), "");
     }
@@ -388,7 +391,8 @@ public final class ClientsFold implements Copyable {
         }
     }
 
-    /// Each member has a client id. That shows the group of an outside client.
+    /// Sets the group and assignment of each outside client that is a member. Members are matched
+    /// by client id.
     public void onGroupChanged(String group, List<Event.GroupMember> members) {
         for (Event.GroupMember member : members) {
             Client client = clients.get(member.clientId());
@@ -448,7 +452,8 @@ public final class ClientsFold implements Copyable {
             return;
         }
         nextForgetMs = nowMs + FORGET_EVERY_MS;
-        // A broker may still read requests of a client that has ended. They must find its card.
+        // A broker may still read requests of an ended client. So the client stays while it has a
+        // connection.
         clients.values()
                 .removeIf(client ->
                         client.goneAtMs != ClientView.HERE
@@ -458,7 +463,8 @@ public final class ClientsFold implements Copyable {
         runs.retain(clients.keySet());
     }
 
-    /// A client of the app that has crashed or failed stays, as a killed broker does.
+    /// Whether a gone client stays on the stage. A crashed or failed client of the app stays, as a
+    /// killed broker does, unless half of the client limit is used.
     private boolean staysUntilRemoved(Client client) {
         return clients.size() < SnapshotLimits.CLIENTS_MAX / 2
                 && (!client.exception.isEmpty() || runs.view(client.name, false, "").hasCrashed());
@@ -491,7 +497,7 @@ public final class ClientsFold implements Copyable {
         Message gone = Message.EMPTY;
         String exception = "";
 
-        /// Whether it gave up since its last request that a node received.
+        /// Whether the client has given up waiting since a node last received a request from it.
         boolean gaveUp;
 
         long lost;
@@ -510,7 +516,7 @@ public final class ClientsFold implements Copyable {
             this.outside = outside;
         }
 
-        /// Whether an outside client closed its last connection and is still shown as here.
+        /// Whether an outside client has closed its last connection but is not yet marked as gone.
         boolean isDisconnected() {
             return !inApp
                     && goneAtMs == ClientView.HERE
@@ -521,7 +527,7 @@ public final class ClientsFold implements Copyable {
             return links.computeIfAbsent(node, absent -> new LinkFold());
         }
 
-        /// A step can let a producer write to another topic than its own.
+        /// A lesson step can make a producer write to a topic that it did not start with.
         void addTopic(String topic) {
             if (!topics.contains(topic)) {
                 topics = Stream.concat(topics.stream(), Stream.of(topic)).toList();
@@ -571,7 +577,8 @@ public final class ClientsFold implements Copyable {
         }
     }
 
-    /// Counts by Kafka's name of an API or error. The number of names is fixed.
+    /// Counters, keyed by Kafka's name of an API or error. The set of names is fixed, so the map is
+    /// bounded.
     private static final class Counts implements Copyable {
         private final Map<String, Long> counts = new TreeMap<>();
         private @Nullable Map<String, Long> view;

@@ -30,13 +30,14 @@ import java.util.TreeSet;
 /// A producer reports its totals a little later than a broker reports the request. So each of the
 /// two events can begin a send.
 public final class DeliveriesFold implements Copyable {
-    /// The newest records of a producer whose keys and contents are kept.
+    /// The maximum number of a producer's newest records whose keys and contents are kept.
     private static final int RECORDS_MAX = 16;
 
     /// A producer repeats its request to the same broker until this error ends.
     private static final String TOO_FEW_REPLICAS = "NOT_ENOUGH_REPLICAS";
 
-    /// The previous transaction is still ending. That takes a moment, and is no failure.
+    /// The error while the previous transaction is still ending. It passes quickly, and does not
+    /// count as a failure.
     private static final String NOT_READY = "CONCURRENT_TRANSACTIONS";
 
     private final TopicsFold topics;
@@ -102,7 +103,8 @@ public final class DeliveriesFold implements Copyable {
                 : Attempt.UNKNOWN;
     }
 
-    /// The event names no producer. So it counts only if a single one can be meant.
+    /// Records the offset of a duplicate batch in the retry that sent it. The event names no
+    /// producer, so it is ignored unless exactly one producer matches.
     public void duplicateReceived(Event.DuplicateBatchReceived event) {
         List<TopicPartition> about = List.of(new TopicPartition(event.topic(), event.partition()));
         Map<Producer, Attempt> waiting = new HashMap<>();
@@ -120,7 +122,7 @@ public final class DeliveriesFold implements Copyable {
         }
     }
 
-    /// A frame will never arrive.
+    /// Handles a request or response that will never arrive.
     public void lost(Held frame) {
         Producer producer = producer(frame.client(), RequestApi.of(frame.apiKey()));
         if (producer == null) {
@@ -175,7 +177,8 @@ public final class DeliveriesFold implements Copyable {
         return api == RequestApi.PRODUCE ? producers.get(client) : null;
     }
 
-    /// No broker has read a lost request, so its partitions are not known exactly.
+    /// The partitions of the named topics that the node leads. They stand in for the partitions of
+    /// a lost request, which no broker has read.
     private List<TopicPartition> ledBy(int node, List<String> names) {
         return topics.view().stream()
                 .filter(topic -> names.contains(topic.name()))
@@ -188,7 +191,8 @@ public final class DeliveriesFold implements Copyable {
     private static final class Producer implements Copyable {
         final List<String> topics;
 
-        /// Whether it sends all the time. Then a send may never end, so failures are not kept.
+        /// Whether the producer sends continuously. Then a send may never end, so a success clears
+        /// the earlier failures.
         final boolean hasRate;
 
         final List<Attempt> attempts = new ArrayList<>();
@@ -196,7 +200,7 @@ public final class DeliveriesFold implements Copyable {
         /// The connection of the newest request, by broker.
         final Map<Integer, Long> connections = new TreeMap<>();
 
-        /// By their numbers, from 1.
+        /// The newest records, keyed by record number. The numbers start at 1.
         final TreeMap<Long, SentRecord> newest = new TreeMap<>();
 
         final Batching.Fold batching = new Batching.Fold();
@@ -207,7 +211,8 @@ public final class DeliveriesFold implements Copyable {
         long done;
         long failed;
 
-        /// The records before those of the [Delivery], and the failed ones before this send.
+        /// `before` counts the records that precede those of the [Delivery]. `failedBefore` counts
+        /// the records that failed before this send.
         long before;
 
         long failedBefore;
@@ -253,7 +258,8 @@ public final class DeliveriesFold implements Copyable {
         void requested(int node, long connection, List<TopicPartition> about) {
             begin();
             if (usesAnother(node, connection)) {
-                // A broker reads nothing while it owes an answer, so it may not have seen the end.
+                // A broker reads nothing while a response is due, so it may not have noticed that
+                // the old connection closed.
                 unanswered(node);
             }
             connections.put(node, connection);
@@ -267,7 +273,7 @@ public final class DeliveriesFold implements Copyable {
             }
         }
 
-        /// Whether its newest request to a broker came on another connection.
+        /// Whether the producer's newest request to the broker used a different connection.
         boolean usesAnother(int node, long connection) {
             return connections.getOrDefault(node, connection) != connection;
         }
@@ -329,12 +335,14 @@ public final class DeliveriesFold implements Copyable {
             }
         }
 
-        /// Whether it has records without any result, and has only ever written to this broker.
+        /// Whether the producer has pending records but no attempt, and has only ever written to
+        /// this broker.
         boolean waitsOnlyFor(int node) {
             return !isOver && attempts.isEmpty() && connections.keySet().equals(Set.of(node));
         }
 
-        /// When the broker is back and all records are stored, its failure explains nothing more.
+        /// Drops the broken attempts at a restarted broker if the send is over, because they no
+        /// longer explain anything.
         void nodeStarted(int node) {
             if (isOver && attempts.removeIf(each -> isBrokenAt(each, node))) {
                 attempts.replaceAll(each -> each.asTry(1));
@@ -346,7 +354,7 @@ public final class DeliveriesFold implements Copyable {
             return attempt.node() == node && attempt.result().isBroken();
         }
 
-        /// The attempt on the open connection to a broker.
+        /// The attempt on the open connection to a broker, or null if there is none.
         private @Nullable Attempt current(int node) {
             for (Attempt each : attempts) {
                 if (each.node() == node && !each.result().isBroken()) {

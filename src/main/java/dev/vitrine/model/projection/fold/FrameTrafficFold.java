@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The frames that wait in transit, and the pace of time.
+/// Tracks the frames that are held in transit, the network faults, and the speed of the cluster's
+/// time.
 public final class FrameTrafficFold implements Copyable {
     /// How many dropped frames are kept; the oldest are removed.
     static final int SWALLOWED_MAX = 16;
@@ -32,7 +33,8 @@ public final class FrameTrafficFold implements Copyable {
     private FrameTraffic view = FrameTraffic.CLEAR;
     private boolean changed;
 
-    /// The event of the date follows the event of the pace.
+    /// Records the date with the current speed. A `DateChanged` event follows its `TimeChanged`
+    /// event, so that speed is up to date.
     public void dateChanged(Event.DateChanged e) {
         dates.add(new Dates.Point(e.atMs(), e.dateMs(), paused ? 0 : slowdown));
         changed = true;
@@ -44,7 +46,7 @@ public final class FrameTrafficFold implements Copyable {
         changed = true;
     }
 
-    /// @param fault null for one that this release does not know
+    /// @param fault null for a fault that this release does not know
     public void faultInjected(@Nullable Fault fault) {
         if (fault instanceof Fault.OfLinks ofLinks) {
             try {
@@ -57,12 +59,12 @@ public final class FrameTrafficFold implements Copyable {
         }
     }
 
-    /// Whether the time stands still.
+    /// Whether the cluster's time is paused.
     public boolean isStill() {
         return paused;
     }
 
-    /// @param client whose connection it is, empty when it is a node's or not known
+    /// @param client the name of the connection's client; empty for a node or an unknown client
     public void parked(Event.FrameParked e, String client) {
         Held before = parked.get(e.frame());
         parked.put(
@@ -84,7 +86,7 @@ public final class FrameTrafficFold implements Copyable {
         changed = true;
     }
 
-    /// Who sent a frame, and to whom: `PRODUCE #17 of checkout to broker 2`.
+    /// Describes a frame with its sender and receiver: `PRODUCE #17 of checkout to broker 2`.
     public Message text(long frame) {
         Held waits = parked.get(frame);
         if (waits == null) {
@@ -105,7 +107,7 @@ public final class FrameTrafficFold implements Copyable {
         return frame.client().isEmpty() ? Message.of("a client") : Message.plain(frame.client());
     }
 
-    /// @return the frame if it will never arrive
+    /// @return the frame if it was lost; empty if it was delivered or is unknown
     public Optional<Held> movedOn(Event.FrameMovedOn e) {
         Held frame = parked.remove(e.frame());
         if (e.way() == Event.Way.SWALLOWED && frame != null) {

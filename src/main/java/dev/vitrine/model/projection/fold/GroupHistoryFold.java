@@ -32,12 +32,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
-/// The history of one group, from the events of its coordinator and of its members in the app.
+/// Computes the history of one group, from the events of its coordinator and of its members in the
+/// app.
 ///
-/// During a rebalance a member of the classic protocol owns what its JoinGroup request names:
-/// nothing with the eager protocol, what it keeps with the cooperative one. Until it joins again it
-/// owns its old assignment. It must revoke a partition that it names and does not get again; that
-/// is complete when it next joins (KIP-429).
+/// During a rebalance, a member of the classic protocol owns the partitions that its JoinGroup
+/// request names: none with the eager protocol, the retained partitions with the cooperative
+/// protocol. Until it rejoins, it owns its old assignment. It must revoke a partition that it names
+/// and is not assigned again. The revocation is complete at its next join (KIP-429).
 public final class GroupHistoryFold implements Copyable {
     private final long sinceMs;
     private final OwnershipFold ownership = new OwnershipFold(new Ownerships());
@@ -57,7 +58,7 @@ public final class GroupHistoryFold implements Copyable {
     private boolean rebalancing;
     private long rebalancingFromMs;
 
-    // What happened since the last rebalance ended.
+    // Counters since the end of the last rebalance.
     private int lost;
     private long unownedSince;
     private int unownedMost;
@@ -94,9 +95,8 @@ public final class GroupHistoryFold implements Copyable {
         }
     }
 
-    // ---- members -------------------------------------------------------------------------------
 
-    /// @param ofApp whether it reports its own partitions
+    /// @param ofApp whether the member is a consumer of the app, which reports its own partitions
     void joined(Event.GroupMemberJoined event, boolean ofApp) {
         view = null;
         if (ofApp) {
@@ -183,7 +183,6 @@ public final class GroupHistoryFold implements Copyable {
         }
     }
 
-    // ---- the coordinator's view of the whole ---------------------------------------------------
 
     void changed(Event.GroupChanged event) {
         view = null;
@@ -324,7 +323,6 @@ public final class GroupHistoryFold implements Copyable {
                 heartbeats);
     }
 
-    // ---- the consumer protocol -----------------------------------------------------------------
 
     void targeted(Event.TargetAssignmentComputed event) {
         if (protocol == GroupProtocol.SHARE) {
@@ -360,7 +358,6 @@ public final class GroupHistoryFold implements Copyable {
         ownership.settle(event.atMs());
     }
 
-    // ---- what members of the app say -----------------------------------------------------------
 
     void rebalanced(Event.ConsumerRebalanced event) {
         view = null;
@@ -388,7 +385,8 @@ public final class GroupHistoryFold implements Copyable {
         ownership.settle(atMs);
     }
 
-    /// A client that replaces a static member has the former one's name in its group.
+    /// Corrects a member's client id. The group lists the replacement of a static member under the
+    /// former member's client id.
     private void setClientId(String memberId, String client) {
         MemberPast member = members.get(memberId);
         if (member != null && !member.clientId().equals(client)) {
@@ -419,7 +417,6 @@ public final class GroupHistoryFold implements Copyable {
         return found;
     }
 
-    // ---- requests ------------------------------------------------------------------------------
 
     void requested(Event.RequestReceived event) {
         switch (RequestApi.of(event.api())) {
@@ -450,25 +447,27 @@ public final class GroupHistoryFold implements Copyable {
         view = null;
     }
 
-    /// A member reads a new partition only after it has received its assignment.
+    /// Adds an unowned period that ended after the last rebalance to that rebalance. A member reads
+    /// a new partition only after it has received its assignment.
     ///
-    /// @return whether there was a rebalance to count it to
+    /// @return false if the period began after the last rebalance, or if there was no rebalance
     private boolean endedLate(Hold unowned) {
         long lengthMs = unowned.toMs() - unowned.fromMs();
         return ownership.isFromBefore(unowned)
                 && rebalances.replace(rebalances.nextSeq() - 1, last -> last.andLate(0, lengthMs));
     }
 
-    /// The leader's SyncGroup ends a rebalance; the others' may come after it, and belong to it.
+    /// Adds a late SyncGroup request to the last rebalance. The group leader's SyncGroup ends a
+    /// rebalance, and those of other members may arrive later.
     ///
-    /// @return whether there was a rebalance to count it to
+    /// @return false if there was no rebalance
     private boolean syncedLate() {
         return rebalances.replace(rebalances.nextSeq() - 1, last -> last.andLate(1, 0));
     }
 
-    /// A member that joins again has given up the partitions that it had to give up. Not so if it
-    /// has missed its assignment, which only a consumer of a lesson shows: it still reports them as
-    /// its own.
+    /// Completes the pending revocations of a classic member that rejoins. A member that has missed
+    /// its assignment keeps the partitions. Only a lesson's consumer reveals that case: it still
+    /// reports the partitions as its own.
     private void rejoined(String client, long atMs) {
         String memberId = memberOf(client, "");
         List<TopicPartition> kept = new ArrayList<>(ownership.of(memberId));
@@ -486,9 +485,10 @@ public final class GroupHistoryFold implements Copyable {
         resets = change.apply(resets);
     }
 
-    // ---- lag -----------------------------------------------------------------------------------
 
-    /// @param times how many samples have these values
+    /// Appends the current lag of each partition to its series.
+    ///
+    /// @param times the number of samples to append, all with the same value
     void sampled(Collection<Lag> now, int times) {
         view = null;
         TreeMap<TopicPartition, Long> known = new TreeMap<>();

@@ -51,7 +51,8 @@ public final class GroupsFold implements Copyable {
     /// The histories of the groups with recent events, the most recent last.
     private final Map<String, GroupHistoryFold> pasts = new LinkedHashMap<>();
 
-    /// Commits that name no member, as those of an administrator.
+    /// The unanswered OffsetCommit requests without a member id, such as an administrator's offset
+    /// reset.
     private final OpenRequests resets = new OpenRequests();
 
     public GroupsFold(ActivityLog activity, TopicsFold topics, ClientRunsFold runs) {
@@ -80,7 +81,7 @@ public final class GroupsFold implements Copyable {
         return leader >= 0 && leader != node;
     }
 
-    /// The leader of the partition with a group's offsets; -1 for none.
+    /// The leader of the offsets partition that stores the group; -1 if there is none.
     private int coordinator(String group) {
         int partitions = topics.partitions(OffsetsTopic.NAME);
         return partitions == 0
@@ -123,9 +124,10 @@ public final class GroupsFold implements Copyable {
         return new MemberView(member.memberId(), member.clientId(), List.copyOf(owned));
     }
 
-    // ---- members; their partitions are in every GroupChanged ------------------------------------
+    // The members and their assignments come from GroupChanged. The member events below update only
+    // the history and the activity log.
 
-    /// @param ofApp whether it reports its own partitions
+    /// @param ofApp whether the member is a consumer of the app, which reports its own partitions
     public void joined(Event.GroupMemberJoined event, boolean ofApp) {
         past(event.group(), event.atMs()).joined(event, ofApp);
         String name = event.clientId().isEmpty() ? event.memberId() : event.clientId();
@@ -179,7 +181,6 @@ public final class GroupsFold implements Copyable {
         emit(event.atMs(), severity, event.group(), words);
     }
 
-    // ---- what its members in the app say, and the requests that come -------------------------
 
     public void rebalanced(Event.ConsumerRebalanced event) {
         GroupHistoryFold past = pasts.get(event.group());
@@ -232,7 +233,7 @@ public final class GroupsFold implements Copyable {
         }
     }
 
-    /// A member of a group, as its coordinator last reported it; null when it is no member.
+    /// A group member as its coordinator last reported it; null if the group has no such member.
     @Nullable MemberView member(String group, String memberId) {
         Group known = groups.get(group);
         if (known != null) {
@@ -245,7 +246,7 @@ public final class GroupsFold implements Copyable {
         return null;
     }
 
-    /// [Lag#UNKNOWN] before the first commit.
+    /// The committed offset; [Lag#UNKNOWN] before the first commit.
     long committed(String group, TopicPartition id) {
         Group known = groups.get(group);
         return known == null ? Lag.UNKNOWN : known.committed.getOrDefault(id, Lag.UNKNOWN);
@@ -293,7 +294,7 @@ public final class GroupsFold implements Copyable {
                 Message.of("group %s: %s", group, words));
     }
 
-    /// The name of a member, as far as it is known.
+    /// The client id of a member, or its member id if the client id is unknown.
     private String name(String group, String memberId) {
         Group known = groups.get(group);
         if (known != null) {
@@ -306,7 +307,7 @@ public final class GroupsFold implements Copyable {
         return memberId;
     }
 
-    /// `orders-0 orders-1`, `nothing`.
+    /// Formats partitions as `orders-0 orders-1`, or `nothing` if there are none.
     private static Message text(Map<String, List<Integer>> partitions) {
         List<String> words = new ArrayList<>();
         partitions.forEach(
@@ -343,7 +344,8 @@ public final class GroupsFold implements Copyable {
         }
     }
 
-    /// Locks and accepted records are too frequent for the activity list.
+    /// Updates the state of a share group's records. Locks and accepted records are too frequent
+    /// for the activity log, so they get no entry.
     public void shareChanged(Event.ShareRecordsChanged event) {
         Group group = groups.get(event.group());
         if (group == null) {
@@ -451,7 +453,7 @@ public final class GroupsFold implements Copyable {
         return groups.values().stream().map(this::view).toList();
     }
 
-    /// The largest lag in one partition, for the first groups by name.
+    /// Each group's largest partition lag, for the first `groupsMax` groups in name order.
     public Map<String, Long> largestLags(int groupsMax) {
         Map<String, Long> largest = new TreeMap<>();
         groups.values().stream()

@@ -14,12 +14,12 @@ public interface HarmCauses {
     /// Why a member has lost its session.
     @Nullable Cause ofRemoval(String group, String client);
 
-    /// Why a producer gives up records.
+    /// Why a producer gives up on records and reports them as failed.
     @Nullable Cause ofGivingUp(String producer);
 
     /// Why a producer got no answer for a batch from the broker that stored it.
     @Nullable Cause ofRetry(String producer, TopicPartition id, int broker);
 
-    /// Why a broker still takes records, although it no longer leads the partition.
+    /// Why a broker still accepts records, although it no longer leads the partition.
     @Nullable Cause ofFormerLeader(TopicPartition id);
 }

@@ -13,7 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Merges heartbeats and empty fetches into runs.
+/// Merges repeated heartbeats and empty fetches with the same sender, receiver and API into one
+/// timeline entry for each period.
 final class HeartbeatFold implements Copyable {
     private final Deque<Run> runs = new ArrayDeque<>();
     private final Map<Key, Run> latest = new LinkedHashMap<>();

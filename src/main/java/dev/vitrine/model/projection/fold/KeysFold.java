@@ -19,19 +19,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Follows the sample of keys that events have. It finds keys that were written to two partitions,
-/// and how the newest records of a topic are spread.
+/// Tracks the sampled record keys that events carry. Finds keys that were written to two
+/// partitions, and computes how a topic's newest records are spread over its partitions.
 final class KeysFold implements Copyable {
-    /// Beyond this the oldest key is forgotten.
+    /// The maximum number of tracked keys; the oldest key is dropped.
     private static final int KEYS_MAX = 1_024;
 
-    /// The newest records of a topic that its [Usage.Spread] counts.
+    /// The maximum number of a topic's newest records that its [Usage.Spread] counts.
     private static final int SPREAD_RECORDS_MAX = 60;
 
-    /// Of one batch, so that one large batch does not fill the spread.
+    /// The maximum number of records counted per batch, so that one large batch does not dominate
+    /// the spread.
     private static final int BATCH_RECORDS_MAX = 8;
 
-    /// @param key its hash; null without a key, and if it is not in the sample
+    /// @param key the hash of the key; null if the record has no key, or its key was not sampled
     private record Written(TopicPartition id, @Nullable Long key) {}
 
     private record Key(String topic, long hash) {}
@@ -42,7 +43,7 @@ final class KeysFold implements Copyable {
     private final Map<String, Deque<Written>> newest = new TreeMap<>();
     private final Map<String, Usage.Spread> spreads = new TreeMap<>();
 
-    /// The keys of the app's producers, by the lower halves of their hashes.
+    /// The record keys of the app's producers, by the lower 32 bits of their hashes.
     private final LinkedHashMap<Integer, String> names = new LinkedHashMap<>();
 
     void named(String key) {

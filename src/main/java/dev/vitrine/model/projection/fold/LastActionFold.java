@@ -8,7 +8,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the [LastAction].
+/// Computes the [LastAction]: the most recently ended action, with the cluster's state from when it
+/// began.
 public final class LastActionFold implements Copyable {
     private LastAction.@Nullable Baseline before;
     private @Nullable LastAction last;

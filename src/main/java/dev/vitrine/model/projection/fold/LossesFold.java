@@ -30,19 +30,20 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
-/// Compares what brokers have acknowledged with the log of the present leader. So it does not
-/// matter in which way a record got lost.
+/// Finds lost records by comparing the acknowledged offsets with the log of the current leader.
+/// This detects a loss whatever its cause.
 ///
-/// If an audit runs, its count stands for the app's producers. The score has the same count.
+/// If an audit runs, its count is used for the app's producers. The score uses the same count.
 final class LossesFold implements Copyable {
-    /// Runs of acknowledged records that are kept of one partition; the oldest are dropped.
+    /// The maximum number of runs of acknowledged records per partition; the oldest are dropped.
     private static final int RUNS_MAX = 256;
 
     private record Log(int node, TopicPartition id) {}
 
     private record Key(String client, TopicPartition id, Way way) {}
 
-    /// What a log had before its broker ended, and no longer had afterwards.
+    /// The offsets that a log had before its broker ended and lacked afterwards, and how they were
+    /// lost.
     private record Gap(Range offsets, Way way) {}
 
     /// Consecutive records of one client in one leader epoch.
@@ -53,7 +54,7 @@ final class LossesFold implements Copyable {
         final long from;
         long to;
 
-        /// How many at its end the leader does not have.
+        /// The number of records at the end of this run that the leader lacks.
         long missing;
 
         Run(String client, String acks, int epoch, OffsetUse use) {
@@ -70,24 +71,25 @@ final class LossesFold implements Copyable {
     private final Map<Log, Gap> gaps = new HashMap<>();
     private final Set<Integer> withoutPower = new HashSet<>();
 
-    /// The producers of the app. Their losses stay when they have ended.
+    /// The names of the app's clients. The losses of these producers are kept after they have
+    /// stopped.
     private final Set<String> ofApp = new HashSet<>();
 
     private final Map<Key, Loss> ofLogs = new LinkedHashMap<>();
     private final Map<Key, Loss> ofAudit = new LinkedHashMap<>();
     private final Map<Key, Cause> causes = new HashMap<>();
 
-    /// The partitions that must be compared after the present event.
+    /// The partitions to compare with their leader's log after the current event.
     private final Set<TopicPartition> changed = new LinkedHashSet<>();
 
-    /// The losses that have grown with the present event, and have no cause.
+    /// The losses that have grown with the current event, and still need a cause.
     private final Set<Key> unexplained = new LinkedHashSet<>();
 
     LossesFold(TopicsFold topics) {
         this.topics = topics;
     }
 
-    /// Call it before the fold of the topics gets the event.
+    /// Must be called before `TopicsFold` gets the event.
     void apply(Event event) {
         switch (event) {
             case Event.NodeEnded e when e.ending() == Event.Ending.POWER_LOST ->
@@ -178,7 +180,8 @@ final class LossesFold implements Copyable {
                 event.atMs());
     }
 
-    /// Call it after the fold of the topics has got the event.
+    /// Compares the changed partitions with their leader's log. Must be called after `TopicsFold`
+    /// has got the event.
     void compareChanged(long nowMs) {
         if (!changed.isEmpty()) {
             changed.forEach(id -> compare(id, nowMs));
@@ -186,7 +189,8 @@ final class LossesFold implements Copyable {
         }
     }
 
-    /// A new leader may report its last copied records after its election.
+    /// Compares all partitions with losses again, because a new leader may report its last
+    /// replicated records after its election.
     void compareLostAgain(long nowMs) {
         ofLogs.keySet().forEach(key -> changed.add(key.id()));
         compareChanged(nowMs);
@@ -204,7 +208,7 @@ final class LossesFold implements Copyable {
             long more = missing - run.missing;
 
             if (more > 0) {
-                // These records have a cause of their own, or none.
+                // The cause of an earlier loss does not apply to these records.
                 causes.remove(new Key(run.client, id, Way.NOT_COPIED));
                 add(
                         ofLogs,
@@ -220,8 +224,8 @@ final class LossesFold implements Copyable {
         }
     }
 
-    /// A record is the same if its offset and its leader epoch are. The log says nothing about the
-    /// offsets before its start.
+    /// The number of the run's records that the log lacks. A record is identified by its offset and
+    /// leader epoch. Offsets before the log start offset cannot be checked.
     private static long missing(Run run, ReplicaView log) {
         if (run.missing > 0 && run.to - run.missing < log.logStartOffset()) {
             return run.missing;
@@ -267,7 +271,8 @@ final class LossesFold implements Copyable {
         }
     }
 
-    /// An audit reports a loss later than the logs show it. The fault may have ended by then.
+    /// Stores the causes of new losses at once. An audit reports a loss later than the logs show
+    /// it, and the fault may have ended by then.
     void explainNew(HarmCauses present) {
         for (Key key : unexplained) {
             Cause cause = present.ofFormerLeader(key.id());
@@ -278,7 +283,7 @@ final class LossesFold implements Copyable {
         unexplained.clear();
     }
 
-    /// Takes records that are back out of the newest losses.
+    /// Subtracts reappeared records from the client's losses in the partition, newest loss first.
     private static void restore(Map<Key, Loss> in, String client, TopicPartition id, long records) {
         long rest = records;
         for (Key key : List.copyOf(in.keySet()).reversed()) {

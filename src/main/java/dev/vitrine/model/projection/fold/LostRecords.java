@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Which records of a partition are lost. An offset does not identify a record, because a new
-/// leader gives the offsets of lost records to others. An offset and a leader epoch do (KIP-101).
+/// Tracks the lost records of a partition. An offset does not identify a record, because a new
+/// leader reuses the offsets of lost records. An offset and a leader epoch together do (KIP-101).
 final class LostRecords implements Copyable {
     /// How many leader epochs and lost ranges are kept; the oldest are dropped.
     private static final int KEPT_MAX = 1_000;
@@ -18,12 +18,12 @@ final class LostRecords implements Copyable {
     /// Records with consecutive offsets, which one leader wrote.
     record Written(int epoch, Range range) {}
 
-    /// The offsets that each leader epoch has used, also if no log has these records any more.
+    /// The offset range that each leader epoch has used, even if no log has these records any more.
     private final TreeMap<Integer, Range> used = new TreeMap<>();
 
     private List<Written> lost = List.of();
 
-    /// The records of a log between two offsets, by epoch.
+    /// Splits the offset range `bounds` of a log by leader epoch.
     static List<Written> byEpoch(List<EpochStart> epochs, Range bounds) {
         List<Written> found = new ArrayList<>();
         for (int i = 0; i < epochs.size(); i++) {
@@ -36,13 +36,13 @@ final class LostRecords implements Copyable {
         return found;
     }
 
-    /// Whether any log has had a record.
+    /// Whether any replica has ever stored the record with this epoch and offset.
     boolean wasStored(int epoch, long offset) {
         Range range = used.get(epoch);
         return range != null && range.contains(offset);
     }
 
-    /// A log has these records.
+    /// Notes that a replica has stored these records.
     void stored(Written records) {
         used.merge(
                 records.epoch(),
@@ -56,8 +56,9 @@ final class LostRecords implements Copyable {
         }
     }
 
-    /// Acknowledged records with these offsets are lost. The event does not name their epoch. It
-    /// follows the loss closely, so they are the newest ones that the leader does not have.
+    /// Marks acknowledged records at these offsets as lost. The event does not name their epoch. It
+    /// closely follows the loss, so this method picks the newest records at these offsets that the
+    /// leader lacks.
     void add(Range offsets, List<Written> ofLeader) {
         List<Written> all = new ArrayList<>(lost);
         List<Range> open = List.of(offsets);
@@ -74,12 +75,14 @@ final class LostRecords implements Copyable {
         lost = List.copyOf(all.subList(Math.max(0, all.size() - KEPT_MAX), all.size()));
     }
 
-    /// Records that the leader has are not lost. An unclean election can bring them back.
+    /// Removes the leader's records from the lost records. An unclean election can bring lost
+    /// records back.
     void restore(List<Written> ofLeader) {
         lost = without(lost, ofLeader);
     }
 
-    /// The offsets of the lost records among those of a log, in order.
+    /// The offset ranges of the lost records that a log with these epochs and bounds contains, in
+    /// ascending order.
     List<Range> among(List<EpochStart> epochs, Range bounds) {
         if (lost.isEmpty()) {
             return List.of();
@@ -98,8 +101,8 @@ final class LostRecords implements Copyable {
                 .toList();
     }
 
-    /// Takes each offset of a range out of the first range that has it. Two leaders can each lose a
-    /// record at one offset, and only one of these can come back.
+    /// Removes each offset of `taken` from the first range that contains it. Two leaders can each
+    /// lose a record at the same offset, and only one of those records can come back.
     static List<Range> withoutOnce(List<Range> ranges, Range taken) {
         List<Range> left = new ArrayList<>();
         List<Range> open = List.of(taken);
@@ -141,7 +144,7 @@ final class LostRecords implements Copyable {
         return List.of(before, after).stream().filter(rest -> rest.size() > 0).toList();
     }
 
-    /// Its size is not positive if they have nothing in common.
+    /// The intersection of two ranges. Its size is zero or negative if they do not overlap.
     private static Range common(Range one, Range other) {
         return new Range(Math.max(one.from(), other.from()), Math.min(one.to(), other.to()));
     }

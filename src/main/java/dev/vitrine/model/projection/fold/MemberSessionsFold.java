@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Finds the members that have vanished. It goes by member ids, because a program that starts again
-/// has the same name as its former member.
+/// Finds vanished group members: members that the coordinator still lists, although their client
+/// has stopped or disconnected. Sessions are keyed by member id, because a restarted program has
+/// the same client name as its former member.
 final class MemberSessionsFold implements Copyable {
-    /// A running client is back at its coordinator within this time after it closed the connection.
+    /// A running client reconnects to its coordinator within this time after it closed the
+    /// connection.
     private static final long RECONNECT_MS_MAX = 3_500;
 
     private static final class Session implements Copyable {
@@ -31,7 +33,7 @@ final class MemberSessionsFold implements Copyable {
         long heardAtMs = NEVER;
         int timeoutMs;
 
-        /// From then on it counts as vanished.
+        /// The time from which the member counts as vanished.
         long goneAtMs = Long.MAX_VALUE;
 
         boolean hasEnded;
@@ -59,7 +61,7 @@ final class MemberSessionsFold implements Copyable {
                             CONSUMER_GROUP_HEARTBEAT,
                             SHARE_GROUP_HEARTBEAT ->
                             true;
-                    // Only in the classic protocol.
+                    // A commit renews the session only in the classic protocol.
                     case OFFSET_COMMIT -> timeoutMs > 0;
                     default -> false;
                 };
@@ -89,7 +91,8 @@ final class MemberSessionsFold implements Copyable {
                                 && !listed.contains(each.getKey()));
     }
 
-    /// A new coordinator starts all sessions again, and members close their old connections.
+    /// Resets a session after a coordinator change. A new coordinator restarts all sessions, and
+    /// members close their old connections.
     private static void moved(Session session) {
         session.wire = null;
         session.heardAtMs = NEVER;
@@ -110,7 +113,7 @@ final class MemberSessionsFold implements Copyable {
         }
     }
 
-    /// A client of the app has ended.
+    /// Marks the members of a stopped client of the app as vanished.
     void ended(String client, long atMs) {
         for (Session each : sessions.values()) {
             if (each.client.equals(client)) {

@@ -7,9 +7,9 @@ import java.util.Arrays;
 /// How far a member of the consumer protocol has come towards its target assignment (KIP-848).
 enum MemberState {
     STABLE,
-    /// It must give up partitions before it gets others.
+    /// The member must revoke partitions before it gets new ones.
     UNREVOKED_PARTITIONS,
-    /// It waits for partitions that other members have not given up yet.
+    /// The member waits for partitions that other members have not revoked yet.
     UNRELEASED_PARTITIONS,
     UNKNOWN;
 

@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 
-/// Requests and their outcomes. A connection has one request in flight, because Kafka mutes it
-/// until the response. So a next request shows that the one before needed no response.
+/// Tracks requests and their outcomes. A connection has one request in flight, because Kafka mutes
+/// it until the response. So a new request shows that the previous request needed no response.
 public final class MessagesFold implements Copyable {
     private static final long STILL_WAITING = -1;
 
-    /// No more than the lanes hold.
+    /// The combined capacity of the two lanes.
     private static final int FRESH_BEATS_MAX = 2 * SnapshotLimits.MESSAGES_MAX;
 
     private final Lane ofClients = new Lane();
@@ -88,7 +88,7 @@ public final class MessagesFold implements Copyable {
         }
     }
 
-    /// Moves older heartbeats out of the lanes and into their runs.
+    /// Moves older heartbeats out of the lanes, and merges them in `HeartbeatFold`.
     public void timePassed(long atMs) {
         for (Cell cell = freshBeats.peekFirst();
                 cell != null && cell.message.endedAtMs() <= atMs - SnapshotLimits.BEAT_FRESH_MS;
@@ -160,12 +160,14 @@ public final class MessagesFold implements Copyable {
         return timeline;
     }
 
-    /// The reader of the events was behind, and did not get all requests.
+    /// Marks the client requests as sampled for one second, because the event reader lagged and
+    /// missed requests.
     public void someAreMissing(long nowMs) {
         ofClients.sampledUntilMs = nowMs + Lane.SECOND_MS;
     }
 
-    /// Whether, within the last second, a client's request was dropped before it was a second old.
+    /// Whether client requests were missed within the last second, or dropped before they were a
+    /// second old.
     public boolean isSampled(long nowMs) {
         return nowMs <= ofClients.sampledUntilMs;
     }
@@ -183,7 +185,7 @@ public final class MessagesFold implements Copyable {
     private static final class Lane implements Copyable {
         private static final long SECOND_MS = 1_000;
 
-        /// By sequence number, which is also the order of arrival.
+        /// The messages by sequence number, which is also the order of arrival.
         final Map<Long, Cell> cells = new LinkedHashMap<>();
 
         @Nullable List<Message> view = List.of();
@@ -202,7 +204,7 @@ public final class MessagesFold implements Copyable {
             }
         }
 
-        /// @return whether it was still here
+        /// @return whether the lane still contained the cell
         boolean remove(Cell cell) {
             boolean was = cells.remove(cell.message.seq()) != null;
             if (was) {

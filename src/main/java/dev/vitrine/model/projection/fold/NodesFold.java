@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The processes, their quorum roles and the active controller.
+/// Tracks the nodes, their quorum roles and the active controller.
 ///
-/// A node that starts applies the whole metadata log again, and repeats old events. So an event
-/// without an epoch counts only if its node has applied as much as any other.
+/// A starting node replays the whole metadata log, and so repeats old events. An event without an
+/// epoch therefore counts only if its node has applied as many records as any other node.
 public final class NodesFold implements Copyable {
     private static final long NOTHING_APPLIED = -1;
 
@@ -44,7 +44,7 @@ public final class NodesFold implements Copyable {
     private List<NodeView> view = List.of();
     private boolean changed;
 
-    /// 0 unless the cluster is watched.
+    /// The time of the last poll; 0 unless the cluster is watched.
     private long polledAtMs;
 
     public NodesFold(ActivityLog activity) {
@@ -78,7 +78,8 @@ public final class NodesFold implements Copyable {
                 Message.of(before == null ? "%s started" : "%s is back", text(event.node())));
     }
 
-    /// A broker that does not answer has that state since its last answer.
+    /// Updates the nodes from a poll of a watched cluster. A broker that stops answering counts as
+    /// unreachable since the previous poll.
     public void observed(Event.ClusterObserved poll) {
         changed |=
                 nodes.keySet()
@@ -134,7 +135,7 @@ public final class NodesFold implements Copyable {
                 new FaultText(this::text).of(fault));
     }
 
-    /// @param fault null when this release does not know it
+    /// @param fault null for a fault that this release does not know
     public void faultInjected(Event.FaultInjected event, @Nullable Fault fault) {
         if (fault == null) {
             activity.emit(
@@ -253,7 +254,8 @@ public final class NodesFold implements Copyable {
         return appliedOffsets.getOrDefault(node, NOTHING_APPLIED) >= furthestApplied - 1;
     }
 
-    /// Only the first node that applies it gets a line. Two nodes may be the first at once.
+    /// Logs a quota change only for the first node that applies it. Two nodes may be first at once,
+    /// so a repeated message is skipped.
     public void quotaChanged(Event.QuotaChanged event) {
         if (appliedOffsets.getOrDefault(event.node(), NOTHING_APPLIED) >= furthestApplied
                 && !event.message().equals(lastQuotaLine)) {
@@ -262,7 +264,8 @@ public final class NodesFold implements Copyable {
         }
     }
 
-    /// A broker is fenced at first, so that gets no activity line. Its unfencing gets one.
+    /// A newly registered broker is fenced, so the activity log reports its unfencing instead of
+    /// its registration.
     public void registered(Event.BrokerRegistered event) {
         long before = brokerEpochs.getOrDefault(event.broker(), 0L);
         NodeView node = nodes.get(event.broker());
@@ -299,7 +302,7 @@ public final class NodesFold implements Copyable {
         unregisteredEpochs.put(event.broker(), epoch);
         NodeView node = nodes.get(event.broker());
         if (node != null && !node.isUp() && !node.controller() && node.faults().wiped()) {
-            // Without a process, data and a registration, nothing is left of it.
+            // The broker has no process, data or registration any more.
             nodes.remove(node.id());
             changed = true;
         } else if (node != null) {

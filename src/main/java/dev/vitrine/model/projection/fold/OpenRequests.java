@@ -31,7 +31,7 @@ public final class OpenRequests implements Copyable {
                 .removeIf(key -> key.node == event.node() && key.connection == event.connection());
     }
 
-    /// The request of an answer, null when it is not known.
+    /// Removes and returns the request that a response belongs to; null if the request is unknown.
     public Event.@Nullable RequestReceived answered(Event.ResponseSent event) {
         return open.remove(new Key(event.node(), event.connection(), event.correlationId()));
     }

@@ -68,7 +68,9 @@ final class OutsideClientFold implements Copyable {
         }
     }
 
-    /// @param itsGroup empty for none
+    /// Marks the client as a probable consumer if the role suggests that, and stores its group.
+    ///
+    /// @param itsGroup empty to keep the known group
     void actsAs(ClientRole role, String itsGroup) {
         if (role == ClientRole.CONSUMER || role == ClientRole.PROBABLY_CONSUMER) {
             seemsToConsume = true;
@@ -91,7 +93,8 @@ final class OutsideClientFold implements Copyable {
         }
     }
 
-    /// Whether it is a consumer, unless it turns out to be a producer or an admin client.
+    /// Whether the client id or a request suggests a consumer. The client may still turn out to be
+    /// a producer or an admin client.
     boolean seemsToConsume() {
         return seemsToConsume;
     }
@@ -101,7 +104,7 @@ final class OutsideClientFold implements Copyable {
         return group;
     }
 
-    /// The numbers are those of its account.
+    /// `written` and `read` are the record counts from the client's account.
     OutsideClient view(long written, long read) {
         return new OutsideClient(
                 clientId,

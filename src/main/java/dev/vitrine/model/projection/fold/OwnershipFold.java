@@ -35,8 +35,8 @@ final class OwnershipFold implements Copyable {
     private final RingBuffer<Hold> ended = new RingBuffer<>(GroupHistory.HOLDS_MAX);
     private final Map<TopicPartition, Lane> lanes = new TreeMap<>();
 
-    /// The partitions that consumers of a lesson report as their own. At most
-    /// [GroupHistory#MEMBERS_MAX].
+    /// The partitions that each consumer of a lesson reports as its own, by member id. At most
+    /// [GroupHistory#MEMBERS_MAX] entries.
     private final Map<String, Set<TopicPartition>> said = new TreeMap<>();
 
     private final Listener listener;
@@ -50,15 +50,15 @@ final class OwnershipFold implements Copyable {
     }
 
     interface Listener extends Copyable {
-        /// A hold has ended. It may have begun at the same time.
+        /// Called when a hold ends. Its duration may be zero.
         ///
         /// @param lost whether its owner lost the partition
         void ended(Hold hold, boolean lost);
 
-        /// Partitions had no owner since the last call.
+        /// Reports how many partitions have had no owner since the last call.
         ///
-        /// @param partitions their number, without those that already had no owner when the last
-        ///   rebalance ended
+        /// @param partitions their number, excluding partitions that were already unowned when the
+        ///   last rebalance ended
         void unowned(int partitions);
     }
 
@@ -67,7 +67,7 @@ final class OwnershipFold implements Copyable {
         String owner = "";
         boolean toGiveUp;
 
-        /// Reported by its owner.
+        /// Whether the owner has reported the partition as paused.
         boolean paused;
 
         @Nullable Hold hold;
@@ -92,9 +92,9 @@ final class OwnershipFold implements Copyable {
         return lane.paused ? Ownership.PAUSED : Ownership.OWNED;
     }
 
-    // ---- from the coordinator -------------------------------------------------------------------
 
-    /// Sets all partitions of a member: those that it keeps, and those that it must revoke.
+    /// Replaces a member's assignment with the partitions that it keeps and the partitions that it
+    /// must revoke.
     void has(String member, Collection<TopicPartition> kept, Collection<TopicPartition> toGiveUp) {
         Set<TopicPartition> all = new TreeSet<>(kept);
         all.addAll(toGiveUp);
@@ -120,7 +120,8 @@ final class OwnershipFold implements Copyable {
         }
     }
 
-    /// Removes all other owners, except from the partitions that `keeps` accepts.
+    /// Unassigns each partition whose current owner differs from its entry in `owners`, unless
+    /// `keeps` accepts the partition.
     void takeFromAllBut(Map<TopicPartition, String> owners, Predicate<TopicPartition> keeps) {
         lanes.forEach((id, lane) -> {
             if (!lane.owner.equals(owners.getOrDefault(id, "")) && !keeps.test(id)) {
@@ -129,7 +130,8 @@ final class OwnershipFold implements Copyable {
         });
     }
 
-    /// A partition is no longer assigned to its owner, which must revoke it.
+    /// Marks a partition that its owner must revoke, because it is no longer assigned to that
+    /// owner.
     void markRevoking(TopicPartition id) {
         Lane lane = lanes.get(id);
         if (lane != null) {
@@ -190,7 +192,6 @@ final class OwnershipFold implements Copyable {
         countUnowned();
     }
 
-    // ---- from the members -----------------------------------------------------------------------
 
     /// A consumer of a lesson joined. From now on it owns only the partitions that it reports.
     void expectReports(String member) {
@@ -199,7 +200,7 @@ final class OwnershipFold implements Copyable {
         }
     }
 
-    /// Removes all other members.
+    /// Drops the reported partitions of all members except the given ones.
     void retainMembers(Set<String> members) {
         said.keySet().retainAll(members);
     }
@@ -219,8 +220,8 @@ final class OwnershipFold implements Copyable {
         ids.stream().filter(lanes::containsKey).forEach(its::add);
     }
 
-    /// The partitions that a member has reported. If it has not reported any, those that are
-    /// assigned to it.
+    /// The mutable set of partitions that a member has reported. Before the member's first report,
+    /// the set starts with its assigned partitions.
     private Set<TopicPartition> said(String member) {
         Set<TopicPartition> known = said.get(member);
         if (known != null) {
@@ -241,9 +242,9 @@ final class OwnershipFold implements Copyable {
         });
     }
 
-    // ---- holds ---------------------------------------------------------------------------------
 
-    /// Begins and ends holds after a change.
+    /// Ends the hold of each partition whose owner or ownership has changed, and begins a new hold.
+    /// Call it after each change.
     void settle(long atMs) {
         long now = clock(atMs);
         lanes.forEach((id, lane) -> {
@@ -262,7 +263,7 @@ final class OwnershipFold implements Copyable {
         countUnowned();
     }
 
-    /// A rebalance ended. Members may still have to learn their assignment.
+    /// Records the end of a rebalance. Members may not have received their assignment yet.
     void rebalanced(long atMs) {
         rebalancedMs = clock(atMs);
         countUnowned();
@@ -283,7 +284,7 @@ final class OwnershipFold implements Copyable {
         }
     }
 
-    /// Whether it began before the last rebalance ended.
+    /// Whether the hold began no later than the end of the last rebalance.
     boolean isFromBefore(Hold hold) {
         return hold.fromMs() <= rebalancedMs;
     }
@@ -297,8 +298,9 @@ final class OwnershipFold implements Copyable {
         listener.ended(done, lost);
     }
 
-    /// Members and the coordinator report on different threads, so an event may arrive late. It
-    /// gets the time of the event before it.
+    /// Advances the clock, which never goes back, and returns its time. Members and the coordinator
+    /// report on different threads, so an event may arrive late. A late event gets the time of the
+    /// previous event.
     private long clock(long atMs) {
         if (atMs > lastMs) {
             listener.unowned(unowned);

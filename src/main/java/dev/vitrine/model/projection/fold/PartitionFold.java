@@ -22,12 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A partition: who has it, who leads it, and its copies.
+/// Tracks one partition: its replica assignment, leader, ISR and replica logs.
 final class PartitionFold implements Copyable {
     /// How many lost ranges of a partition are kept. The oldest are dropped, and the count stays.
     private static final int LOST_RANGES_MAX = 1_000;
 
-    /// Before the first event.
+    /// The partition epoch before the first event.
     private static final int UNKNOWN = -1;
 
     private final TopicPartition id;
@@ -66,8 +66,9 @@ final class PartitionFold implements Copyable {
         return leader;
     }
 
-    /// A former leader may not know of an election, and go on appending. Ask before the replica has
-    /// the event.
+    /// Whether a leader appended these records, as opposed to a follower that replicated them. This
+    /// includes a former leader that does not know of the election yet. Must be called before the
+    /// replica gets the event.
     boolean isOfLeader(Event.RecordsAppended event) {
         return leader == event.node()
                 || (past.election() != null
@@ -82,7 +83,7 @@ final class PartitionFold implements Copyable {
         return partitionEpoch != UNKNOWN && leader != event.leader();
     }
 
-    /// @param leading the node that has led until now; null for none
+    /// @param leading the leader before this event; null if there was none
     void changed(Event.PartitionChanged event, @Nullable NodeView leading, ActivityLog activity) {
         if (partitionEpoch != UNKNOWN && !TopicsFold.isInternal(id.topic())) {
             emit(event, activity);
@@ -118,7 +119,7 @@ final class PartitionFold implements Copyable {
 
     private @Nullable FormerLeader former(@Nullable NodeView node) {
         if (node == null) {
-            // The partition has had no leader since that one.
+            // The partition has been leaderless since the recorded former leader.
             FormerLeader last = past.formerLeader();
             return last == null ? null : new FormerLeader(last.node(), false);
         }
@@ -130,7 +131,8 @@ final class PartitionFold implements Copyable {
         return hasNeverLed ? past.formerLeader() : new FormerLeader(node.id(), node.isUp());
     }
 
-    /// Between two polls there may have been other leaders and ISRs.
+    /// Clears the history, except for the nodes that consider themselves leader. Between two polls
+    /// there may have been other leaders and ISRs.
     void forgetPast() {
         List<Integer> selfLeaders = past.selfLeaders();
         past = PartitionPast.NONE;
@@ -180,7 +182,7 @@ final class PartitionFold implements Copyable {
         }
     }
 
-    /// Which replicas are added and removed; empty when there are none.
+    /// Describes the replicas that a reassignment adds and removes; empty if there are none.
     private static Message moving(List<Integer> coming, List<Integer> going) {
         List<Message> parts = new ArrayList<>();
         if (!coming.isEmpty()) {
@@ -202,7 +204,7 @@ final class PartitionFold implements Copyable {
         return logs.computeIfAbsent(node, absent -> new ReplicaFold(id, absent, lostRecords));
     }
 
-    /// -1 if it is not known.
+    /// The leader epoch of the record at this offset in the node's log; -1 if it is unknown.
     int epochAt(int node, long offset) {
         ReplicaFold log = logs.get(node);
         return log == null ? -1 : log.view().epochAt(offset);
@@ -224,7 +226,8 @@ final class PartitionFold implements Copyable {
         }
     }
 
-    /// By a follower.
+    /// Handles an append by a follower. Only the records that an out-of-sync follower copies are
+    /// noted.
     void copied(Event.RecordsAppended event) {
         if (!isr.contains(event.node())) {
             Range records = new Range(event.baseOffset(), event.lastOffset() + 1);
@@ -236,7 +239,7 @@ final class PartitionFold implements Copyable {
         replica(event.node()).truncated(event);
     }
 
-    /// By the leader.
+    /// Counts an append by the leader.
     void appended(long atMs, int records, int inBatches, int bytes) {
         age = age.afterAppend(atMs);
         appendedRecords += records;

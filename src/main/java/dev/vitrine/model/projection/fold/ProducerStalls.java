@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/// Follows the pending records of one producer of the app, to say how their waiting has ended.
+/// Tracks the pending records of one producer of the app, to report whether stuck records failed or
+/// were acknowledged late.
 final class ProducerStalls implements Copyable {
-    /// After these errors a producer only looks for the leader, or tries again.
+    /// Errors that do not count as a refusal: the producer only looks up the leader, or retries.
     private static final Set<String> ROUTINE =
             Set.of(
                     "NOT_LEADER_OR_FOLLOWER",
@@ -25,15 +26,15 @@ final class ProducerStalls implements Copyable {
     private Event.@Nullable ProducerProgressed last;
     private Event.@Nullable ResponseSent refusal;
 
-    /// The most records that were stuck at once; 0 while none is.
+    /// The peak number of stuck records in the current stall; 0 while no record is stuck.
     private long stuck;
 
     private long failedBefore;
 
-    /// @param by the error of a refusal
+    /// @param by the error name of a refusal; otherwise empty
     record Failure(Way way, String by) {}
 
-    /// A broker has answered it with an error.
+    /// Handles an error response to this producer, and remembers it if it is a refusal.
     void answered(Event.ResponseSent answer) {
         if (RequestApi.of(answer.api()) == RequestApi.PRODUCE
                 && !UnknownOutcome.follows(answer.error())
@@ -42,7 +43,7 @@ final class ProducerStalls implements Copyable {
         }
     }
 
-    /// Why the producer gives up records now. Call it before [#progressed].
+    /// The reason why the producer's records fail now. Must be called before [#progressed].
     Failure failure(long nowMs) {
         if (refusal != null && nowMs - refusal.atMs() < RecordTotals.STUCK_MS) {
             return new Failure(Way.REFUSED, refusal.error());
@@ -51,7 +52,8 @@ final class ProducerStalls implements Copyable {
                 last != null && overdue(last, nowMs) > 0 ? Way.UNANSWERED : Way.UNKNOWN, "");
     }
 
-    /// @return how many records were stuck, if all of them are acknowledged now; otherwise 0
+    /// @return the peak number of stuck records, if the stall has just ended without a failed
+    ///   record; otherwise 0
     long progressed(Event.ProducerProgressed now) {
         Event.ProducerProgressed before = last;
         last = now;
@@ -67,7 +69,8 @@ final class ProducerStalls implements Copyable {
         return stored;
     }
 
-    /// A record that a broker has refused counts at once.
+    /// The number of pending records that are stuck. A record that a broker has refused counts as
+    /// stuck at once.
     private long overdue(Event.ProducerProgressed report, long nowMs) {
         long refusedMs = refusal == null ? Long.MIN_VALUE : refusal.atMs();
         return report.piles().stream()

@@ -18,14 +18,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// The metadata quorum: the roles, the end of each log, the votes and the committed records.
+/// Tracks the metadata quorum: the roles, the log end offsets, the votes and the committed records.
 public final class QuorumFold implements Copyable {
     private final Map<Integer, Member> members = new TreeMap<>();
     private final RingBuffer<Ballot> ballots = new RingBuffer<>(SnapshotLimits.BALLOTS_MAX);
     private final RingBuffer<QuorumStatus.Record> records =
             new RingBuffer<>(SnapshotLimits.METADATA_RECORDS_MAX);
 
-    /// The subject of each node's last metadata event, which its next applied record has changed.
+    /// The subject of each node's last metadata event. The record that the node next reports as
+    /// applied gets this subject.
     private final Map<Integer, Subject> changed = new TreeMap<>();
 
     private long furthest = QuorumStatus.UNKNOWN;

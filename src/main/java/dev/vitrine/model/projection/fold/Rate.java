@@ -2,7 +2,7 @@ package dev.vitrine.model.projection.fold;
 
 import dev.vitrine.model.projection.snapshot.Copyable;
 
-/// How often something happened in the last second of the engine's time, to a tenth of a second.
+/// Counts occurrences in a sliding window of one second of engine time, in buckets of 100 ms.
 final class Rate implements Copyable {
     private static final int BUCKETS = 10;
     private static final long BUCKET_MS = 100;

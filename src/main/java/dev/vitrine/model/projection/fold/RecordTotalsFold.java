@@ -36,19 +36,19 @@ import java.util.stream.Stream;
 
 /// Counts the [RecordTotals]. It must get each event before the folds of topics and groups.
 ///
-/// A consumer of the app reports what it has processed. For one from outside, all that it has
-/// fetched counts as read.
+/// A consumer of the app reports the records that it has processed. For an outside consumer, every
+/// fetched record counts as read.
 public final class RecordTotalsFold implements Copyable {
-    /// The ranges of read records that are kept of a partition; the oldest are dropped.
+    /// The maximum number of read ranges kept per partition and group; the oldest are dropped.
     private static final int RANGES_MAX = 256;
 
-    /// Further totals are not counted.
+    /// The maximum number of totals. Further totals are not counted.
     private static final int TOTALS_MAX = 10_000;
 
-    /// The causes of one total that are told apart; the oldest is dropped.
+    /// The maximum number of distinct causes per total; the oldest is dropped.
     private static final int PARTS_MAX = 16;
 
-    /// A harm that goes on keeps its cause for this long before that is searched again.
+    /// A continuing harm keeps its cause for up to this long before the cause is looked up again.
     private static final long CAUSE_KEPT_MS = 250;
 
     /// How records came to harm.
@@ -71,10 +71,10 @@ public final class RecordTotalsFold implements Copyable {
     private final Map<String, Event.ClientStarted> running = new TreeMap<>();
     private final Map<String, ProducerStalls> producers = new TreeMap<>();
 
-    /// The last report of each running consumer.
+    /// The duplicate count that each running consumer last reported.
     private final Map<String, Long> duplicates = new TreeMap<>();
 
-    /// By group, the records that had waited in the partitions that it has read to the end since.
+    /// By group, the number of late records in the partitions where the group has since caught up.
     private final Map<String, Long> readLate = new TreeMap<>();
 
     private final Map<TopicPartition, Log> logs = new TreeMap<>();
@@ -83,7 +83,7 @@ public final class RecordTotalsFold implements Copyable {
     private static final class Log implements Copyable {
         final Map<String, Reader> readers = new TreeMap<>();
 
-        /// Why the next records will be deleted.
+        /// The reason for the next deletion of records.
         Way deletion = Way.DELETED_ON_REQUEST;
 
         Reader reader(String group) {
@@ -92,24 +92,27 @@ public final class RecordTotalsFold implements Copyable {
     }
 
     private static final class Reader implements Copyable {
-        /// Ascending, so a record that was read twice is there once.
+        /// The offset ranges that the group has read. They ascend and do not overlap, so a record
+        /// that was read twice appears once.
         final Deque<Range> read = new ArrayDeque<>();
 
-        /// Each record before it was read, or has been counted as skipped or deleted.
+        /// Each record below this offset was read, or has been counted as skipped or deleted.
         long counted;
 
-        /// A reset does not lower it.
+        /// The highest committed offset. An offset reset does not lower it.
         long highestCommit;
 
-        /// The consumer that has read the newest record, and why another would read that again.
+        /// `client` is the consumer that read the newest record. `again` is the reason to report if
+        /// that record is read again.
         String client = "";
 
         Way again = Way.UNKNOWN;
 
-        /// Whether its consumers report what they have processed.
+        /// Whether the group's consumers belong to the app, and so report the records that they
+        /// have processed.
         boolean isOfApp;
 
-        /// Since when a record waits; 0 while none does.
+        /// The time since which an unread record has been waiting; 0 while none is waiting.
         long behindSinceMs;
 
         long behindMost;
@@ -182,8 +185,8 @@ public final class RecordTotalsFold implements Copyable {
         }
     }
 
-    /// The present cause of a producer's harm. A retry may come just after the end of a fault, so
-    /// without one the harm continues with its last cause.
+    /// The current cause of a producer's harm. A retry may come just after a fault has ended. So if
+    /// there is no current cause, a recent harm keeps its last cause.
     private @Nullable Cause causeOf(
             RecordTotals.Key key, Event e, Supplier<@Nullable Cause> present) {
         Total known = totals.get(key);
@@ -294,7 +297,7 @@ public final class RecordTotalsFold implements Copyable {
                 e);
     }
 
-    /// Counts the records that had waited, when the group has read all of them.
+    /// Counts the records that had waited as read late, once the group has read all of them.
     private void caughtUp(String group, TopicPartition id, Range read, Event e) {
         PartitionView partition = topics.partition(id);
         ReplicaView log = partition == null ? null : partition.log(partition.leader());
@@ -424,8 +427,8 @@ public final class RecordTotalsFold implements Copyable {
                 .reduce(log(id).reader(group).highestCommit, Math::max);
     }
 
-    /// Counts the records at some offsets, if they are in the log and have not been read or
-    /// counted.
+    /// Counts the records in an offset range as skipped or deleted. Ignores records that are not in
+    /// the leader's log, or were already read or counted.
     private void passOver(
             Kind kind, String group, TopicPartition id, Range offsets, Supplier<How> how, Event e) {
         PartitionView partition = topics.partition(id);
@@ -462,8 +465,9 @@ public final class RecordTotalsFold implements Copyable {
         add(key, records, How.UNKNOWN, e);
     }
 
-    /// The members of a group report one after the other. So the way may come with a later report
-    /// than the records, and an unknown way continues a known one.
+    /// Adds records to a total. The members of a group report one after another, so the `Way` may
+    /// arrive in a later report than the records. Records with an unknown `Way` continue the recent
+    /// known one.
     private void add(RecordTotals.Key key, long records, How how, Event e) {
         Total known = totals.get(key);
         boolean isRecent = known != null && e.atMs() - known.atMs() < RecordTotals.RECENT_MS;

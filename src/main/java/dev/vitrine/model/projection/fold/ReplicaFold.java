@@ -17,7 +17,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// One copy of a partition.
+/// Tracks the log of one replica: its offsets, leader epochs, transactions, segments and truncated
+/// ranges.
 final class ReplicaFold implements Copyable {
     private final TopicPartition id;
     private final int node;
@@ -32,7 +33,7 @@ final class ReplicaFold implements Copyable {
     private List<Long> segments = List.of();
     private @Nullable ReplicaView view;
 
-    /// @param lost of the partition
+    /// @param lost the partition's lost records, shared by all its replicas
     ReplicaFold(TopicPartition id, int node, LostRecords lost) {
         this.lost = lost;
         this.id = id;
@@ -83,7 +84,8 @@ final class ReplicaFold implements Copyable {
         }
     }
 
-    /// The transactions of the log when it is cut.
+    /// The transactions that remain after a truncation. A transaction whose marker was truncated is
+    /// open again.
     private static List<LogTransaction> cut(
             List<LogTransaction> transactions, Event.LogTruncated event) {
         // The log was emptied and starts at a later offset: it has no transactions.
@@ -138,12 +140,13 @@ final class ReplicaFold implements Copyable {
         view = null;
     }
 
-    /// The records of this log, with those that retention has deleted.
+    /// The records of this log by leader epoch, including records that retention has deleted.
     List<Written> records() {
         return LostRecords.byEpoch(epochs, new Range(0, logEnd));
     }
 
-    /// The lost records of the partition have changed.
+    /// Recomputes which truncated records are lost, after the partition's lost records have
+    /// changed.
     void lostChanged() {
         ghosts =
                 ghosts.stream()
@@ -157,7 +160,7 @@ final class ReplicaFold implements Copyable {
         view = null;
     }
 
-    /// The epochs that have records between these bounds.
+    /// The leader epochs that have records within the offset range.
     private static List<EpochStart> spanning(List<EpochStart> epochs, Range bounds) {
         List<EpochStart> found = new ArrayList<>();
         for (int i = 0; i < epochs.size(); i++) {

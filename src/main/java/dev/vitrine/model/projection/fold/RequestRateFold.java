@@ -33,8 +33,8 @@ final class RequestRateFold implements Copyable {
         at(node, atMs).errors++;
     }
 
-    /// Events of several nodes arrive slightly out of order. A late one counts in the current
-    /// interval.
+    /// The node's counters for the current interval. Events of several nodes arrive slightly out of
+    /// order, so a late event counts in the current interval.
     private Counts at(int node, long atMs) {
         long start = atMs - Math.floorMod(atMs, SnapshotLimits.FLOW_MS);
         if (start > fromMs) {
@@ -47,7 +47,7 @@ final class RequestRateFold implements Copyable {
         return current.computeIfAbsent(node, absent -> new Counts());
     }
 
-    /// Without the current interval.
+    /// The counts of the completed intervals, without the current interval.
     List<Flow> view() {
         return done.view();
     }

@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Computes the [Rights].
+/// Computes the [Rights]: the ACLs, the user of each client, and each client's failed login or
+/// denied request.
 public final class RightsFold implements Copyable {
     private final ActivityLog activity;
     private final ClientNames names;
@@ -31,16 +32,18 @@ public final class RightsFold implements Copyable {
     private final Map<String, String> users = new TreeMap<>();
     private final Map<String, Denial> denials = new TreeMap<>();
 
-    /// The user of each open connection with a login. Its client may turn out only later.
+    /// The user of each open, authenticated connection. The connection's client may not be known
+    /// yet.
     private final Map<Wire, String> logins = new HashMap<>();
 
-    /// By client: where it asks again for what it was denied.
+    /// By client, the connection on which it is retrying a denied request.
     private final Map<String, Wire> retries = new HashMap<>();
 
-    /// By node: the change whose offset comes with the next event.
+    /// By node, the ACL change whose offset the next `MetadataApplied` event will give.
     private final Map<Integer, Event.AclChanged> changes = new HashMap<>();
 
-    /// Of the newest change. Each node reports each change, and all again after a restart.
+    /// The metadata offset of the newest ACL change. It filters out repeats: each node reports each
+    /// change, and reports all changes again after a restart.
     private long metadataOffset = -1;
 
     private @Nullable AclRule justRemoved;
@@ -52,7 +55,7 @@ public final class RightsFold implements Copyable {
         this.clients = clients;
     }
 
-    /// @param event with the names of clients
+    /// @param event an event whose client ids are already replaced by unique names
     public void apply(Event event) {
         switch (event) {
             case Event.RequestReceived e -> requested(e);
@@ -83,7 +86,7 @@ public final class RightsFold implements Copyable {
         }
     }
 
-    /// Forgets clients that have no card any more, before a new one gets their name.
+    /// Forgets the clients that `ClientsFold` has dropped, before a new client reuses their name.
     public void beforeConnection() {
         forget(client -> !clients.has(client));
     }
@@ -98,7 +101,8 @@ public final class RightsFold implements Copyable {
         }
     }
 
-    /// A forwarded request comes on a broker's connection.
+    /// The name of the connection's client, or else the client id. The fallback covers forwarded
+    /// requests, which arrive on a broker's connection.
     private String nameOf(int node, long connection, String clientId) {
         String name = names.nameOf(node, connection);
         return name.isEmpty() ? clientId : name;
@@ -138,7 +142,8 @@ public final class RightsFold implements Copyable {
     private void denied(Event.AccessDenied event) {
         String client = nameOf(event.node(), event.connection(), event.clientId());
         retries.remove(client);
-        // A client that may not read or write asks for metadata next. The first refusal says more.
+        // A client that may not read or write asks for metadata next. Keep the first denial, which
+        // is more informative.
         if (!(event.operation().equals("DESCRIBE")
                 && denials.get(client) instanceof Denial.OfRight first
                 && first.resourceType().equals(event.resourceType())
@@ -186,7 +191,8 @@ public final class RightsFold implements Copyable {
                 Message.of(change.added() ? "new ACL: %s" : "ACL removed: %s", acl.message()));
     }
 
-    /// With an ACL for one host, only the client's next request tells.
+    /// Whether the ACLs now allow a denied operation from any host. With an ACL for a single host,
+    /// only the client's next request shows the result.
     private boolean isAllowed(Denial.OfRight right) {
         List<AclRule> deciding = acls.stream().filter(right::isDecidedBy).toList();
         return deciding.stream().allMatch(AclRule::allows)

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
-/// The last N items, numbered from 0. Their list is copied only after a change.
+/// Keeps the newest items, up to a maximum. Items have sequence numbers that start at 0. The list
+/// view is rebuilt only after a change.
 public final class RingBuffer<T> implements Copyable {
     private final int max;
 
@@ -28,7 +29,7 @@ public final class RingBuffer<T> implements Copyable {
         return nextSeq;
     }
 
-    /// The number of the oldest item that is still here.
+    /// The sequence number of the oldest retained item.
     public long firstSeq() {
         return Math.max(0, nextSeq - max);
     }
@@ -43,7 +44,7 @@ public final class RingBuffer<T> implements Copyable {
         changed = true;
     }
 
-    /// @return whether the item of that number is still here
+    /// @return false if the buffer has no item with that sequence number
     public boolean replace(long seq, UnaryOperator<T> by) {
         if (seq < firstSeq() || seq >= nextSeq) {
             return false;
@@ -54,7 +55,7 @@ public final class RingBuffer<T> implements Copyable {
         return true;
     }
 
-    /// The items from a number on, oldest first.
+    /// The retained items from a sequence number on, oldest first.
     public List<T> since(long seq) {
         return seq >= nextSeq
                 ? List.of()

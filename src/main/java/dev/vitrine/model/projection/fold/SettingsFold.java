@@ -10,8 +10,9 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The reported settings in effect. A topic's own value comes first, then the dynamic default of
-/// all brokers, then the value that they started with. The caller supplies Kafka's defaults.
+/// Tracks the effective settings that the nodes report. A topic's own value takes precedence, then
+/// the dynamic default of all brokers, then the brokers' startup value. The caller supplies Kafka's
+/// defaults.
 public final class SettingsFold implements Copyable {
     public static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
 
@@ -66,12 +67,13 @@ public final class SettingsFold implements Copyable {
         return find("topic " + topic, name) != null;
     }
 
-    /// The minimum is never larger than the number of replicas.
+    /// The effective `min.insync.replicas` of a topic, capped at the number of replicas.
     public int minInSync(String topic, int replicas) {
         return minInSyncOf(ofTopic(topic, MIN_INSYNC_REPLICAS, "1"), replicas);
     }
 
-    /// As [#minInSync], for a partition of a snapshot.
+    /// The effective `min.insync.replicas` of a partition in a snapshot, capped at the number of
+    /// replicas.
     public static int minInSyncOf(Snapshot snapshot, Snapshot.PartitionView partition) {
         Snapshot.TopicView topic = snapshot.topic(partition.id().topic());
         String own = topic == null ? null : topic.configs().get(MIN_INSYNC_REPLICAS);
@@ -80,7 +82,8 @@ public final class SettingsFold implements Copyable {
                 partition.replicas().size());
     }
 
-    /// As [#minInSync], for a value of the setting.
+    /// Parses a `min.insync.replicas` value and caps it at the number of replicas. Returns 1 if the
+    /// value is not a number.
     public static int minInSyncOf(String value, int replicas) {
         try {
             return Math.min(Integer.parseInt(value), replicas);

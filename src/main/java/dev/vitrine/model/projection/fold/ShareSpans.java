@@ -7,17 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The spans of one partition in one share group. They do not overlap.
+/// The delivery state of one partition's records in one share group, as offset ranges (spans) that
+/// do not overlap.
 public final class ShareSpans implements Copyable {
-    /// Spans that are kept before the start offset.
+    /// The maximum number of finished spans that are kept below the start offset.
     public static final int DONE_MAX = 50;
 
-    /// Twice the most records that a group can lock.
+    /// The maximum number of spans: twice the most records that a group can lock.
     private static final int SPANS_MAX = 20_000;
 
     private final TreeMap<Long, ShareSpan> byOffset = new TreeMap<>();
 
-    /// @return the parts of spans that it replaces
+    /// @return the parts of existing spans that the new span replaces
     public List<ShareSpan> put(ShareSpan span) {
         List<ShareSpan> replaced = remove(span.from(), span.to());
         byOffset.put(span.from(), span);
@@ -42,7 +43,8 @@ public final class ShareSpans implements Copyable {
         }
     }
 
-    /// Forgets old spans. Retention can move the start past records that are not done.
+    /// Drops the unfinished spans below the start offset, and the oldest spans beyond the limits.
+    /// Retention can move the start offset past unfinished records.
     public void startAt(long startOffset) {
         split(startOffset);
         Map<Long, ShareSpan> old = byOffset.headMap(startOffset);

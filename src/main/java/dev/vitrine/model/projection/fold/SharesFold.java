@@ -31,7 +31,8 @@ final class SharesFold implements Copyable {
         long startOffset = -1;
     }
 
-    /// Null for an event of a former leader, and if there is no room.
+    /// Updates a partition's leader, and returns the partition's state. Returns null for an
+    /// outdated leader epoch, or if the partition limit is reached.
     private @Nullable Part led(TopicPartition id, int leader, int leaderEpoch) {
         Part part =
                 parts.size() < SnapshotLimits.GROUP_PARTITIONS_MAX
@@ -60,7 +61,7 @@ final class SharesFold implements Copyable {
         }
     }
 
-    /// @param client the name of the event's member, or its id if it has left
+    /// @param client the name of the event's member, or its member id if it has left
     /// @return the new spans
     List<ShareSpan> changed(Event.ShareRecordsChanged event, String client) {
         Part part =

@@ -13,12 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Follows the CreateTopics requests. A broker forwards the request of a client, so the first
-/// request for a topic tells who wanted it.
+/// Tracks CreateTopics requests, to tell topics that a client created from topics that a broker
+/// created. A broker forwards a client's request, so the first request for a topic identifies the
+/// originator.
 public final class TopicCreationFold implements Copyable {
     private static final String AUTO_CREATE = "auto.create.topics.enable";
 
-    /// After these answers the topic exists, or the client asks again.
+    /// The error codes that are not refusals: the topic exists afterwards, or the client retries.
     private static final Set<String> NO_REFUSAL =
             Set.of(
                     Event.ResponseSent.NO_ERROR,

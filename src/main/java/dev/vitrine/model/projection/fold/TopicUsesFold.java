@@ -52,9 +52,9 @@ public final class TopicUsesFold implements Copyable {
                         writes ? List.of() : event.topics()));
     }
 
-    /// A request of a client from outside.
+    /// Handles a request of an outside client.
     ///
-    /// @param about the partitions that it names and that exist
+    /// @param about the existing partitions that the request names
     public void requested(Event.RequestReceived event, List<TopicPartition> about) {
         RequestApi api = RequestApi.of(event.api());
         boolean namesGroup = OF_GROUP.contains(api) && !event.group().isEmpty();
@@ -103,7 +103,8 @@ public final class TopicUsesFold implements Copyable {
                 .toList();
     }
 
-    /// A new topic of the same name has nothing to do with the old one's clients.
+    /// Removes the topic from the outside clients, so that a new topic of the same name does not
+    /// inherit them.
     public void topicDeleted(String topic) {
         for (TopicUse use : List.copyOf(uses.values())) {
             if (!use.inApp()) {
@@ -121,7 +122,8 @@ public final class TopicUsesFold implements Copyable {
         return topics.stream().filter(each -> !each.equals(topic)).toList();
     }
 
-    /// Frees the names of the outside clients that have no card any more.
+    /// Gives new ids to the entries of outside clients that `ClientsFold` has dropped, so that new
+    /// clients can reuse their names.
     public void timePassed(long nowMs) {
         if (nowMs < nextForgetMs) {
             return;

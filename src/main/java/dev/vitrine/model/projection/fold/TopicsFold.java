@@ -26,19 +26,19 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/// Topics, partitions and their logs.
+/// Tracks the topics, their partitions and their logs.
 ///
-/// Every node reports each change of metadata when it applies the change. The id of a topic and the
-/// epoch of a partition show which report is the newest. Older ones are ignored.
+/// Every node reports each metadata change when it applies the change. The topic id and the
+/// partition epoch show which report is the newest. Older reports are ignored.
 public final class TopicsFold implements Copyable {
     public static final String TRANSACTIONS_TOPIC = "__transaction_state";
 
-    /// A user's topic may begin with two underscores, too.
+    /// Listed by name, because a user's topic may begin with two underscores too.
     private static final Set<String> INTERNAL =
             Set.of(OffsetsTopic.NAME, TRANSACTIONS_TOPIC, "__share_group_state");
 
-    /// The most ids of deleted topics. They are kept so that the late report of a node does not
-    /// restore a topic.
+    /// The maximum number of ids of deleted topics that are kept. They prevent a node's late report
+    /// from restoring a topic.
     private static final int DELETED_MAX = 1_000;
 
     private final ActivityLog activity;
@@ -99,7 +99,8 @@ public final class TopicsFold implements Copyable {
         return restored == null ? nextOrdinal++ : restored;
     }
 
-    /// Other topics come after these, also those that a node has reported already.
+    /// Restores the topics' ordinals, given by topic id. All other topics get ordinals after these,
+    /// even topics that a node has already reported.
     public void restoreOrdinals(Map<String, Integer> byId) {
         restoredOrdinals.putAll(byId);
         nextOrdinal = byId.values().stream().reduce(-1, Math::max) + 1;
@@ -109,7 +110,7 @@ public final class TopicsFold implements Copyable {
         }
     }
 
-    /// Whether a topic is one of Kafka's own.
+    /// Whether a topic is one of Kafka's internal topics.
     public static boolean isInternal(String topic) {
         return INTERNAL.contains(topic);
     }
@@ -128,7 +129,7 @@ public final class TopicsFold implements Copyable {
         }
     }
 
-    /// Why an internal topic cannot be created, by its name.
+    /// The internal topics that could not be created, each with the reason.
     public Map<String, String> missing() {
         Map<String, String> missing = new TreeMap<>(rejected);
         missing.keySet().removeIf(topic -> !isInternal(topic));
@@ -219,7 +220,8 @@ public final class TopicsFold implements Copyable {
         change(event.topic(), event.partition(), event.node(), replica -> replica.opened(event));
     }
 
-    /// @param writer the client whose records a leader has appended; empty for none
+    /// @param writer the client that produced the records of a leader's append; empty if there is
+    ///   none
     public void appended(Event.RecordsAppended event, String writer) {
         Topic topic = topics.get(event.topic());
         boolean isOfLeader = topic != null && topic.partition(event.partition()).isOfLeader(event);
@@ -398,7 +400,7 @@ public final class TopicsFold implements Copyable {
         }
     }
 
-    /// Its roles end with its process.
+    /// Ends the node's replica roles in all partitions.
     public void nodeEnded(int node) {
         for (Topic topic : topics.values()) {
             for (PartitionFold partition : topic.partitions.values()) {
@@ -491,7 +493,7 @@ public final class TopicsFold implements Copyable {
         return topic != null && topic.partitions.containsKey(id.partition());
     }
 
-    /// A client that is not part of a lesson writes to partitions.
+    /// Marks the topics of these partitions as written by a client that is not part of a lesson.
     public void fedFromOutside(List<TopicPartition> partitions) {
         for (TopicPartition id : partitions) {
             Topic topic = topics.get(id.topic());
@@ -555,7 +557,7 @@ public final class TopicsFold implements Copyable {
         int ordinal;
         final Map<String, String> configs = new TreeMap<>();
 
-        /// By node: the id of the topic with this name that it has applied.
+        /// By node, the topic id that the node has applied for this topic name.
         final Map<Integer, String> idAtNode = new TreeMap<>();
 
         final Map<Integer, PartitionFold> partitions = new TreeMap<>();

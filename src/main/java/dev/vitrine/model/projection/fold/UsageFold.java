@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Computes the [Usage]. It gets events in which each client has its own name.
+/// Computes the [Usage]. It expects events whose client ids are already replaced by unique names.
 public final class UsageFold implements Copyable {
     private static final long LOOK_MS = 250;
 
@@ -42,12 +42,13 @@ public final class UsageFold implements Copyable {
         losses = new LossesFold(topics);
     }
 
-    /// From now on only the logs show which records of the app's producers are lost.
+    /// Switches off the audit's counts, so that only the logs show which records of the app's
+    /// producers are lost.
     public void withoutAudit() {
         hasAudit = false;
     }
 
-    /// Call it before the other folds get the event.
+    /// Must be called before the other folds get the event.
     public void apply(Event event) {
         losses.apply(event);
         switch (event) {
@@ -131,9 +132,10 @@ public final class UsageFold implements Copyable {
         }
     }
 
-    /// A connection of a client has closed.
+    /// Handles a closed connection of a client.
     ///
-    /// @param mayBeFault whether a fault may have closed it. Then the client may still run
+    /// @param mayBeFault whether a fault may have closed the connection, in which case the client
+    ///   may still be running
     public void disconnected(String name, Event.ClientDisconnected event, boolean mayBeFault) {
         if (cards.isInApp(name) || mayBeFault) {
             return;
@@ -144,7 +146,7 @@ public final class UsageFold implements Copyable {
         }
     }
 
-    /// @param isComplete whether no request is missing now
+    /// @param isComplete false if request events are currently being missed
     public void timePassed(long nowMs, boolean isComplete) {
         completeFromMs = isComplete ? completeFromMs : nowMs;
         losses.compareChanged(nowMs);
@@ -164,13 +166,13 @@ public final class UsageFold implements Copyable {
         losses.compareLostAgain(nowMs);
     }
 
-    /// Call it after [#timePassed].
+    /// Looks up the causes of new losses. Must be called after [#timePassed].
     public void explainLosses(HarmCauses causes) {
         losses.explainNew(causes);
     }
 
-    /// Whether a group has only programs from outside, and each of them has stayed in it for as
-    /// long as it ran.
+    /// Whether all clients of a group are outside programs that stayed members for as long as they
+    /// ran. False if the group has no known client.
     public boolean hasOnlySteadyPrograms(String group) {
         List<ClientActivityFold> its =
                 clients.values().stream().filter(each -> each.group().equals(group)).toList();
@@ -185,7 +187,7 @@ public final class UsageFold implements Copyable {
                 .anyMatch(each -> each != null && each.position() >= offset);
     }
 
-    /// The consumers of a group, also those that have left lately.
+    /// The consumers of a group, including consumers that left recently.
     Stream<ClientActivity> consumersOf(String group) {
         return clients.values().stream()
                 .filter(each -> each.group().equals(group))

@@ -22,10 +22,11 @@ import java.util.Set;
 /// A leader appends a batch when its request arrives. So the batch belongs to the newest open
 /// request for its partition.
 final class WritesFold implements Copyable {
-    /// The batches of a partition that a retry is compared with.
+    /// The maximum number of batches per partition that are kept to detect retries.
     private static final int BATCHES_MAX = 128;
 
-    /// Equal batches that arrive faster were made twice, and not sent twice.
+    /// The minimum delay of a retry. Equal batches that arrive closer together count as separate
+    /// batches.
     private static final long RETRY_MS_MIN = 20;
 
     /// @param isAgain whether the log has the same batch at an earlier offset
@@ -56,7 +57,7 @@ final class WritesFold implements Copyable {
     private final TopicsFold topics;
     private final LinkedHashMap<Wire, Request> open = new LinkedHashMap<>();
 
-    /// By checksum, those of producers without idempotence.
+    /// The recent batches of non-idempotent producers, by partition and checksum.
     private final Map<TopicPartition, LinkedHashMap<Long, Batch>> batches = new HashMap<>();
 
     WritesFold(TopicsFold topics) {
@@ -92,7 +93,8 @@ final class WritesFold implements Copyable {
                 earlier == null ? e.node() : earlier.appended.node());
     }
 
-    /// A leader has recognised the batch of an idempotent producer, and has not stored it.
+    /// Marks a duplicate batch of an idempotent producer as handled. The leader has not stored it
+    /// again.
     void suppressed(Event.DuplicateBatchReceived e) {
         var _ = take(e.node(), new TopicPartition(e.topic(), e.partition()));
     }
@@ -111,7 +113,9 @@ final class WritesFold implements Copyable {
         return null;
     }
 
-    /// @return an earlier batch with the same checksum; null for none
+    /// Stores the batch by its checksum, unless its producer is idempotent.
+    ///
+    /// @return an earlier batch with the same checksum, or null
     private @Nullable Batch remember(TopicPartition id, Batch batch) {
         Event.Sender sender = batch.request.event.sender();
         if (batch.appended.checksum() == 0
@@ -127,7 +131,8 @@ final class WritesFold implements Copyable {
         return earlier;
     }
 
-    /// A producer sends a batch again only after an error, or on a new connection.
+    /// Whether an appended batch is a retry of an earlier batch that is still in the log. A
+    /// producer resends a batch only after an error, or on a new connection.
     private boolean isRetry(
             Batch earlier, Request request, Event.RecordsAppended now, TopicPartition id) {
         Event.RecordsAppended then = earlier.appended;

@@ -1,7 +1,8 @@
-/// The folds that compute a snapshot from events. Each keeps the state of its noun: [NodesFold],
-/// [TopicsFold] with [PartitionFold] and [ReplicaFold], [ClientsFold], [GroupsFold] with
-/// [GroupHistoryFold] and [OwnershipFold], [MessagesFold], [FrameTrafficFold], [QuorumFold].
-/// [ClientNames] tells outside clients with the same id apart, before any fold sees an event.
+/// The folds that compute a snapshot from events. Each fold keeps the state of the subject that it
+/// is named after: [NodesFold], [TopicsFold] with [PartitionFold] and [ReplicaFold], [ClientsFold],
+/// [GroupsFold] with [GroupHistoryFold] and [OwnershipFold], [MessagesFold], [FrameTrafficFold],
+/// [QuorumFold]. [ClientNames] gives unique names to outside clients with the same client id,
+/// before any fold sees an event.
 ///
-/// Recordings keep the client id, and not the name that a client gets here.
+/// Recordings store the client id, not the unique name.
 package dev.vitrine.model.projection.fold;

@@ -19,10 +19,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/// Finds incidents, with their start and end.
+/// Detects incidents, with their start and end times.
 ///
-/// While a cluster starts, nothing counts as missing. Brokers and partitions count from the moment
-/// when all were available.
+/// Brokers and partitions cause no incidents while a cluster starts. They are checked from the
+/// moment when all were first available.
 public final class IncidentsFold implements Copyable {
     /// How often groups are checked.
     static final long LOOK_MS = 1_000;
@@ -41,7 +41,8 @@ public final class IncidentsFold implements Copyable {
     private List<Incident> view = List.of();
     private boolean changed;
 
-    /// Applies the events of nodes, and those of groups unless they are outdated.
+    /// @param outdated whether the event comes from a group's former coordinator; such an event is
+    ///   ignored
     public void apply(Event event, boolean outdated) {
         switch (event) {
             case Event.ClusterObserved e -> {
@@ -143,7 +144,9 @@ public final class IncidentsFold implements Copyable {
         }
     }
 
-    /// @param count 0 when there is no such incident now
+    /// Begins, updates or ends the incident of this kind and subject.
+    ///
+    /// @param count 0 if there is no such incident now
     private void is(Kind kind, Subject about, long fromMs, long count, long withinMs, long nowMs) {
         is(new Incident(kind, about, fromMs, Incident.LASTS, count, withinMs), nowMs);
     }
@@ -176,7 +179,7 @@ public final class IncidentsFold implements Copyable {
         }
     }
 
-    /// Ordered by start.
+    /// The ended and the current incidents, ordered by start time.
     public List<Incident> view() {
         if (changed) {
             List<Incident> all = new ArrayList<>(over.view());

@@ -13,21 +13,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Which groups fall further and further behind.
+/// Detects groups whose lag keeps growing.
 ///
-/// The lag of a healthy group goes up and down, as it commits only now and then. So the lowest lag
-/// of each [#SPAN_MS] counts. A group falls behind when that has grown over [#SPANS] spans, is
-/// [#RECORDS_MIN] at least, and is more than what was written during the last span: the group is
-/// more than 10 seconds late. Only a group that has committed has a lag. A group that has fetched
-/// everything and only commits rarely does not fall behind.
+/// The lag of a healthy group goes up and down, because it commits only periodically. So only the
+/// lowest lag of each [#SPAN_MS] counts. A group falls behind when that minimum has grown over
+/// [#SPANS] spans, is at least [#RECORDS_MIN], and exceeds the number of records written during the
+/// last span. The group is then more than 10 seconds late. Only a group that has committed has a
+/// lag. A group that has fetched all records and merely commits rarely does not fall behind.
 final class LagTrends implements Copyable {
     static final long SPAN_MS = 10_000;
     static final int SPANS = 3;
     static final long RECORDS_MIN = 20;
 
-    /// @param fromMs when it began to grow
-    /// @param records the lag now; 0 when the group does not fall behind
-    /// @param withinMs the length of the last span, for which the other two values count
+    /// @param fromMs when the lag began to grow
+    /// @param records the current lag; 0 if the group does not fall behind
+    /// @param withinMs the length of the last span, which `written` and `committed` refer to
     record Growth(long fromMs, long records, long withinMs, long written, long committed) {
         static final Growth NONE = new Growth(0, 0, 0, 0, 0);
     }
@@ -46,13 +46,15 @@ final class LagTrends implements Copyable {
         long committedAtStart;
         List<Lag> atStart = List.of();
 
-        /// At the end of the last span.
+        /// The result that was computed at the end of the last span.
         Growth growth = Growth.NONE;
     }
 
     private final Map<String, Trend> trends = new TreeMap<>();
 
-    /// @param isAtRest whether its consumers were stopped on purpose
+    /// Samples the group's lag, and returns its growth.
+    ///
+    /// @param isAtRest whether the group's consumers were stopped on purpose
     Growth of(GroupView group, boolean isAtRest, UsageFold usage, long nowMs) {
         long lag = group.totalLag();
         if (lag == Lag.UNKNOWN || isAtRest) {

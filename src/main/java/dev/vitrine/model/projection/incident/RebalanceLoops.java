@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Finds groups that rebalance again and again because members drop out and come back.
+/// Detects groups that rebalance repeatedly because members drop out and come back.
 ///
-/// A rebalance counts when a member dropped out without being stopped, or came back. The last
-/// [#REBALANCES] of them within [#WITHIN_MS] make a loop. The loop ends after a time without one:
-/// as long as these took, and at least [#CALM_MS].
+/// A rebalance counts if a member dropped out without being stopped, or came back. [#REBALANCES]
+/// such rebalances within [#WITHIN_MS] are a loop. The loop ends after a period without such a
+/// rebalance. That period is as long as those rebalances spanned, and at least [#CALM_MS].
 ///
-/// So it is no loop when a group starts, when a user adds and removes consumers, or when its topics
-/// get partitions.
+/// So no loop is reported when a group starts, when a user adds and removes consumers, or when the
+/// group's topics get more partitions.
 public final class RebalanceLoops implements Copyable {
     static final int REBALANCES = 5;
 
@@ -39,7 +39,7 @@ public final class RebalanceLoops implements Copyable {
     }
 
     private static final class Group implements Copyable {
-        /// By member id: the client.
+        /// The client name of each member, by member id.
         final Map<String, String> members = new HashMap<>();
 
         /// Clients that dropped out and are not back, at most [GroupHistory#MEMBERS_MAX].
@@ -134,7 +134,8 @@ public final class RebalanceLoops implements Copyable {
         group.step = step;
     }
 
-    /// The members that have left a group so far were programs that ended.
+    /// Discards the counted rebalances of a group, because all members that have left so far were
+    /// programs that ended.
     void wereStoppedOnPurpose(String name) {
         Group group = groups.get(name);
         if (group != null) {

@@ -1,3 +1,3 @@
-/// Trouble that a person should look at, with its beginning and its end: growing lag, rebalance
-/// loops, partitions without a leader.
+/// Detects incidents: problems with a start and an end that need a person's attention, such as
+/// growing lag, rebalance loops and leaderless partitions.
 package dev.vitrine.model.projection.incident;

@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Invariants of the answers to clients: groups, commits, acknowledgements.
+/// Invariants of the guarantees that clients get: partition ownership in groups, committed offsets
+/// and acknowledged records.
 final class ClientInvariants {
     private ClientInvariants() {}
 
@@ -31,9 +32,9 @@ final class ClientInvariants {
                 new Sums());
     }
 
-    /// The leader of a classic group may assign freely; only Kafka's own assignors guarantee one
-    /// owner for each partition. Members that rejoin report their own partitions, which may have
-    /// another owner by now.
+    /// Checks that a partition has one owner in a group. The leader of a classic group may assign
+    /// freely, so only Kafka's own assignors are checked. A classic group is checked only when
+    /// stable, because rejoining members report partitions that may have another owner by now.
     private static final class OneOwner extends InvariantCheck {
         private static final TreeSet<String> ASSIGNORS =
                 new TreeSet<>(
@@ -89,13 +90,13 @@ final class ClientInvariants {
         }
     }
 
-    /// A commit to an earlier offset is valid: a member may seek back, and an administrator may
-    /// reset a group. But a commit must still be there when another coordinator loads the group.
-    /// The new coordinator may find a newer commit, which the old one stored and did not report
-    /// before it died. It must not find an older one.
+    /// Checks that a commit survives when another coordinator loads the group. The new coordinator
+    /// must not find an older commit. It may find a newer commit, which the old coordinator stored
+    /// but did not report before it died. A commit to an earlier offset is valid: a member may seek
+    /// back, and an administrator may reset a group.
     private static final class CommitsStay extends InvariantCheck {
-        /// How many commits of a partition are remembered. A loaded commit that is older than these
-        /// counts as a newer one that was not reported.
+        /// The maximum number of remembered commits per partition. A loaded commit that is older
+        /// than these is taken for a newer, unreported commit.
         private static final int COMMITS_MAX = 8;
 
         private final Durability durability;
@@ -197,7 +198,8 @@ final class ClientInvariants {
         }
     }
 
-    /// No event has the acks of a record. Only the producer's setting is known.
+    /// Checks that records acknowledged with `acks=all` are not lost. No event gives the `acks` of
+    /// a record, so the check uses the producer's setting.
     private static final class NothingLost extends InvariantCheck {
         private final Durability durability;
         private final TreeSet<String> waitForAll = new TreeSet<>();

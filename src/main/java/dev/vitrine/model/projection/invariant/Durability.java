@@ -20,20 +20,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The partitions whose committed records are guaranteed to stay, and why others have lost this
-/// guarantee.
+/// Tracks which partitions are guaranteed to keep their committed records, and why other partitions
+/// have lost this guarantee.
 ///
 /// All *holders* have the committed records: the in-sync replicas and, with KIP-966, the eligible
 /// leader replicas. A holder is *weak* after its disk has lost data: its machine lost power before
 /// a flush, or the disk was wiped or damaged. It stays weak until the controller removes it from
-/// the holders. Before it becomes a holder again, it copies all records. So committed records stay
-/// as long as
+/// the holders. Before it becomes a holder again, it copies all records. So committed records are
+/// safe as long as
 ///
 /// 1. at least one holder is not weak, and
 /// 2. each new leader is a holder: there is no unclean election.
 ///
-/// Otherwise committed records may be lost. No event says which, so the partition has no guarantee
-/// from then on.
+/// Otherwise committed records may be lost. No event says which records, so the partition has no
+/// guarantee from then on.
 final class Durability implements Copyable {
     private final TopicIdentities identities;
     private final SettingsFold settings;
@@ -84,7 +84,8 @@ final class Durability implements Copyable {
                 places.values().forEach(known -> forgets(e.atMs(), node, known));
             }
             case Event.LogCut e ->
-                    // The node may not have reported yet which topic of that name it means.
+                    // Match by topic name, because the node may not have reported the topic's id
+                    // yet.
                     places.values().stream()
                             .filter(known -> known.newest.topic().equals(e.topic()))
                             .filter(known -> known.newest.partition() == e.partition())
@@ -164,7 +165,7 @@ final class Durability implements Copyable {
         }
     }
 
-    /// `the disk of broker 1`, `the disks of brokers 1, 2 and 3`
+    /// Formats the nodes as `the disk of broker 1` or `the disks of brokers 1, 2 and 3`.
     private static Message disks(NavigableSet<Integer> nodes) {
         if (nodes.size() == 1) {
             return Message.of("the disk of broker %s", nodes.first());
@@ -184,7 +185,8 @@ final class Durability implements Copyable {
         return List.copyOf(broken);
     }
 
-    /// Whether a partition has the guarantee. The topic is the one that clients know by this name.
+    /// Whether a partition still has the durability guarantee. `topic` is the topic's name, not its
+    /// identity.
     boolean isPromised(String topic, int partition) {
         return places.entrySet().stream()
                 .filter(entry -> entry.getValue().newest.topic().equals(topic))

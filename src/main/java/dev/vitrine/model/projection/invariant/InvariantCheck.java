@@ -53,13 +53,15 @@ abstract class InvariantCheck implements Copyable {
         }
     }
 
-    /// Excludes a subject from the check, from now on.
+    /// Records for display that a subject is exempt from the check from now on. The subclass must
+    /// skip the subject itself.
     final void exempt(long atMs, Subject about, Message words) {
         exempted++;
         exempt.add(new Exempt(atMs, words, about));
     }
 
-    /// Some events are missing, so the next one is not compared with earlier ones.
+    /// Called when events were missed. A subclass drops its state here, so that the next event is
+    /// not compared with earlier events.
     void leftOut() {}
 
     final boolean isViolated() {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// All the invariants, checked on each event.
+/// Checks all invariants against each event.
 public final class InvariantsFold implements Copyable {
     private final TopicIdentities identities = new TopicIdentities();
     private final Durability durability;
@@ -36,7 +36,7 @@ public final class InvariantsFold implements Copyable {
         }
         if (event instanceof Event.SharePartitionLoaded
                 && !(rules.getLast() instanceof OneHolder)) {
-            // Only a cluster with share groups lists it.
+            // This invariant is listed only for a cluster with share groups.
             rules.add(new OneHolder());
             rules.getLast().checks(inOrder);
         }
@@ -63,7 +63,7 @@ public final class InvariantsFold implements Copyable {
         logs.forgetHighWatermarks();
     }
 
-    /// An invariant that was violated; null while all hold.
+    /// The first invariant that was violated, in list order; null while all hold.
     public @Nullable InvariantResult violated() {
         for (InvariantCheck check : rules) {
             if (check.isViolated()) {

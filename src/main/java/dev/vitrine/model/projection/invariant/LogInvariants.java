@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Invariants of the replicas' logs: by their offsets and leader epochs, not by their bytes.
+/// Invariants of the replicas' logs. They compare offsets and leader epochs, not bytes.
 final class LogInvariants {
     private LogInvariants() {}
 
-    /// What a node reported about its replica.
+    /// The state of one replica, as its node reported it.
     private static final class Copy implements Copyable {
         static final int NO_RECORD = -1;
 
@@ -35,7 +35,7 @@ final class LogInvariants {
         boolean highKnown;
         List<Event.EpochStart> epochs = new ArrayList<>();
 
-        /// The epoch of a record; [#NO_RECORD] before the first record.
+        /// The leader epoch of the record at an offset; [#NO_RECORD] before the first record.
         int epochAt(long offset) {
             int epochThere = NO_RECORD;
             for (Event.EpochStart start : epochs) {
@@ -69,7 +69,7 @@ final class LogInvariants {
         }
     }
 
-    /// What all nodes reported about one partition.
+    /// The reported state of all replicas of one partition.
     private static final class Copies implements Copyable {
         final Map<Integer, Copy> byNode = new TreeMap<>();
 
@@ -77,7 +77,7 @@ final class LogInvariants {
         final Map<Integer, List<Integer>> inSync = new TreeMap<>();
     }
 
-    /// All replicas, shared by the invariants that read them.
+    /// The state of all replicas, which the log invariants share.
     static final class Logs implements Copyable {
         private final TopicIdentities identities;
         private final Map<TopicPartition, Copies> places = new HashMap<>();
@@ -168,7 +168,8 @@ final class LogInvariants {
             }
         }
 
-        /// Some events are missing, so the next one is not compared with earlier ones.
+        /// Called when events were missed, so that the next high watermark is not compared with an
+        /// earlier one.
         void forgetHighWatermarks() {
             places.values()
                     .forEach(
@@ -249,8 +250,9 @@ final class LogInvariants {
         }
     }
 
-    /// A replica in the leader's in-sync set may have left it by now. Or it may have lost its disk,
-    /// and the controller does not know that yet.
+    /// Checks that the in-sync replicas have all records below the leader's high watermark. It
+    /// skips a replica that has left the ISR without the leader's knowledge, or that has lost data
+    /// without the controller's knowledge.
     private static final class Committed extends OnHighWatermark {
         private final Durability durability;
 
@@ -289,8 +291,9 @@ final class LogInvariants {
         }
     }
 
-    /// Checked when a follower's high watermark advances. While the follower still truncates its
-    /// log in steps, its high watermark is only limited to the log's end.
+    /// Checks that a follower and its leader have the same leader epoch at the last committed
+    /// offset. It runs only when the follower's high watermark advances. While a follower still
+    /// truncates its log in steps, its high watermark is merely capped at the log end offset.
     private static final class SameLog extends OnHighWatermark {
         SameLog(Logs logs) {
             super(

@@ -14,8 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// In a share group a partition has many readers, but a record has one. Only a leader knows its
-/// locks, so each leader is checked by itself.
+/// Checks that only one member of a share group holds a record at a time, although many members
+/// read its partition. Only the partition leader knows its locks, so each leader is checked
+/// separately.
 final class OneHolder extends InvariantCheck {
     private record Key(int leader, String group, String topic, int partition) {}
 

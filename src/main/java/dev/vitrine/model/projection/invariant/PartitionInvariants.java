@@ -76,7 +76,8 @@ final class PartitionInvariants {
         }
     }
 
-    /// A node that starts applies the metadata log again, from its first record on.
+    /// Checks that no node sees a partition, broker or quorum epoch decrease. A starting node
+    /// replays the whole metadata log, so a restart resets the check for that node.
     private static final class EpochsGrow extends InvariantCheck {
         private final TopicIdentities identities;
         private final QuorumDurability disks;

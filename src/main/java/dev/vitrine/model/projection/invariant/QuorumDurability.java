@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Whether the metadata quorum has its guarantees: each voter votes once in an epoch, and what a
-/// majority has is kept. A voter flushes before it answers, so a power loss does no harm. But a
-/// voter with a wiped disk has lost its votes and its log. Then there is no guarantee until it has
-/// applied all records that any node had. If records were lost meanwhile, the guarantee does not
-/// return.
+/// Tracks whether the guarantees of the metadata quorum hold: each voter votes once per epoch, and
+/// records that a majority has stored are kept. A voter flushes before it answers, so a power loss
+/// does no harm. But a voter with a wiped disk has lost its votes and its log. The guarantees are
+/// then suspended until that voter has applied all records that any node had applied. If records
+/// were lost meanwhile, the guarantees do not return.
 final class QuorumDurability implements Copyable {
     private final TreeSet<Integer> voters = new TreeSet<>();
 
@@ -41,7 +41,8 @@ final class QuorumDurability implements Copyable {
         }
     }
 
-    /// A node has applied a record, and it was checked.
+    /// Notes a node's progress after the applied record was checked. A wiped voter that has caught
+    /// up no longer suspends the guarantees.
     void applied(int node, long offset) {
         furthest = Math.max(furthest, offset);
         Long needed = wiped.get(node);
@@ -54,7 +55,7 @@ final class QuorumDurability implements Copyable {
         return wiped.isEmpty() && !lost;
     }
 
-    /// Records that were applied have been replaced by others.
+    /// Ends the guarantees permanently, because applied records were replaced by other records.
     void lost() {
         lost = true;
     }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /// Invariants of the metadata quorum.
 final class QuorumInvariants {
-    /// Epochs, and offsets of the metadata log, that are remembered for comparison.
+    /// The maximum number of epochs, and of metadata log offsets, that are kept for comparison.
     static final int REMEMBERED_MAX = 2_000;
 
     private QuorumInvariants() {}

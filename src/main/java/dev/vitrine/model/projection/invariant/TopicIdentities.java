@@ -8,7 +8,8 @@ import dev.vitrine.model.projection.snapshot.Copyable;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Which topic has a name on each node: one that was deleted and created again is another topic.
+/// Maps a topic name to the topic's identity, for each node. A topic that was deleted and created
+/// again has a new identity.
 final class TopicIdentities implements Copyable {
     private final Map<Integer, Map<String, String>> ids = new TreeMap<>();
 

@@ -32,10 +32,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Kafka's metrics, computed from the events.
+/// Computes Kafka's metrics from the events.
 ///
-/// Partitions are counted again after the metadata changed. Frequent events are counted when they
-/// arrive.
+/// Partitions are recounted after a metadata change. Frequent events are counted when they arrive.
 public final class MetricsFold implements Copyable {
     private static final String REPLICA = "kafka.server:type=ReplicaManager,name=%s";
     private static final String CONTROLLER = "kafka.controller:type=KafkaController,name=%s";
@@ -47,7 +46,7 @@ public final class MetricsFold implements Copyable {
 
     private static final long MINUTE_MS = 60_000;
 
-    /// How many changes of a kind are counted in a minute, at most.
+    /// The maximum number of changes of one kind that are counted per minute.
     private static final int CHANGES_MAX = 10_000;
 
     private final TopicsFold topics;
@@ -56,7 +55,8 @@ public final class MetricsFold implements Copyable {
     private final PerSecondMetricsFold seconds = new PerSecondMetricsFold();
     private final OpenRequests open = new OpenRequests();
 
-    /// By the identity of the topic: one that was deleted and created again is another topic.
+    /// The newest change of each partition. The key uses the topic's identity, so a recreated topic
+    /// is another topic.
     private final Map<TopicPartition, Event.PartitionChanged> partitions = new HashMap<>();
 
     private final Deque<Long> shrinks = new ArrayDeque<>();
@@ -66,7 +66,8 @@ public final class MetricsFold implements Copyable {
     private final Map<String, Double> before = new HashMap<>();
     private final Map<String, Long> changedBy = new HashMap<>();
 
-    /// A poll does not see the brokers' metrics.
+    /// Whether the cluster is watched. Polls cannot see the brokers' metrics, so the metrics strip
+    /// is then empty.
     private boolean isWatched;
 
     private long requests;
@@ -87,7 +88,7 @@ public final class MetricsFold implements Copyable {
 
     private Metrics view = Metrics.EMPTY;
 
-    /// All that the values of the strip depend on.
+    /// All inputs that the values of the metrics strip depend on.
     private record Inputs(
             Counts counts,
             boolean hasController,
@@ -118,12 +119,13 @@ public final class MetricsFold implements Copyable {
             case Event.TopicCreated e -> withNewSettings.add(e.topic());
             case Event.ConfigChanged _, Event.NodeConfigured _ ->
                     withNewSettings.addAll(health.topics());
-            // Now the causes and settings of the events just before it are known.
+            // The causes and settings of the preceding events are known only now.
             case Event.MetadataApplied _ -> {
                 withNewSettings.forEach(health::recount);
                 withNewSettings.clear();
                 if (hasChanges) {
-                    // Without the lags: they cost a look at each partition, and have other causes.
+                    // Omit the lags: computing them visits every partition, and they have other
+                    // causes.
                     note(inputs(controller, nowMs, Map.of()));
                 }
             }
@@ -158,7 +160,7 @@ public final class MetricsFold implements Copyable {
         }
     }
 
-    /// Ends the seconds that are over.
+    /// Completes the statistics of the seconds that have elapsed.
     void pass(long nowMs) {
         Counts ofUsers = health.ofUsers();
         boolean hadEvents =
@@ -174,7 +176,8 @@ public final class MetricsFold implements Copyable {
         requestsAtSecond = requests;
     }
 
-    /// Stores the values, and the changes that caused them.
+    /// Stores the metric values. For each value that has changed, also stores the cluster change
+    /// that caused it.
     private void note(Inputs now) {
         hasChanges = false;
         for (Valued each : values(now)) {
@@ -227,12 +230,12 @@ public final class MetricsFold implements Copyable {
         return marks.size() * 1_000.0 / MINUTE_MS;
     }
 
-    /// Without internal topics.
+    /// The number of under-replicated partitions, excluding internal topics.
     public int underReplicated() {
         return health.ofUsers().underReplicated();
     }
 
-    /// Without internal topics.
+    /// The number of partitions without a leader, excluding internal topics.
     public int offline() {
         return health.ofUsers().offline();
     }
@@ -335,7 +338,7 @@ public final class MetricsFold implements Copyable {
                 Message.of("the number of active controllers, which should be 1"),
                 now.hasController ? 1 : 0,
                 "",
-                // While a cluster starts, nothing counts as missing.
+                // A missing controller is not an error before the first election.
                 now.hasController || elected == ClusterChange.UNKNOWN
                         ? Severity.PLAIN
                         : Severity.BAD,

@@ -11,8 +11,8 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// Counts the partitions by their health. It looks only at those that have changed: a failover
-/// changes all partitions one by one, and the counts are needed after each.
+/// Counts the partitions by their health. Only changed partitions are recounted: a failover changes
+/// all partitions one by one, and the counts are needed after each change.
 final class PartitionCounts implements Copyable {
     record Counts(
             int underReplicated,
@@ -37,7 +37,7 @@ final class PartitionCounts implements Copyable {
     private final TopicsFold topics;
     private final SettingsFold settings;
 
-    /// What each partition adds to the sums, by topic and number.
+    /// Each partition's contribution to the sums, by topic and partition number.
     private final Map<String, Map<Integer, Counts>> counted = new HashMap<>();
 
     private Counts all = Counts.NONE;
@@ -48,12 +48,12 @@ final class PartitionCounts implements Copyable {
         this.settings = settings;
     }
 
-    /// Of all topics, as Kafka's metrics count them.
+    /// The counts of all topics, as Kafka's metrics report them.
     Counts all() {
         return all;
     }
 
-    /// Without internal topics, as charts and incidents count them.
+    /// The counts without internal topics, as charts and incidents use them.
     Counts ofUsers() {
         return ofUsers;
     }
@@ -62,7 +62,8 @@ final class PartitionCounts implements Copyable {
         return new LinkedHashSet<>(counted.keySet());
     }
 
-    /// The topic was deleted or replaced, or its settings have changed.
+    /// Recounts all partitions of a topic that was deleted or replaced, or whose settings have
+    /// changed.
     void recount(String topic) {
         Map<Integer, Counts> before = counted.remove(topic);
         if (before != null) {

@@ -13,14 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Counts what happens in each second. Seconds that leave the ring go into longer spans.
+/// Collects throughput, latency and gauges for each second. It also aggregates the seconds into
+/// longer spans, which reach further back.
 final class PerSecondMetricsFold implements Copyable {
     private static final long SECOND_MS = 1_000;
 
     private final RingBuffer<Second> seconds = new RingBuffer<>(SnapshotLimits.SECONDS_MAX);
     private final RingBuffer<Second> spans = new RingBuffer<>(SnapshotLimits.SPANS_MAX);
 
-    /// By running client of the app.
+    /// The number of consumed records that each running client of the app last reported.
     private final Map<String, Long> consumed = new TreeMap<>();
 
     private final LatencyCounts produce = new LatencyCounts();
@@ -86,7 +87,7 @@ final class PerSecondMetricsFold implements Copyable {
         } else if (api.fetches()) {
             fetch.add(ms);
             second.bytesOut += answer.recordBytes();
-            // The app's clients report what they read themselves.
+            // The app's clients report their own record counts.
             if (!consumed.containsKey(answer.clientId())) {
                 second.recordsOut += answer.records();
             }
@@ -98,9 +99,10 @@ final class PerSecondMetricsFold implements Copyable {
         return nowMs >= endMs;
     }
 
-    /// Ends the seconds that are over, including those without an event.
+    /// Completes the seconds that have elapsed, including seconds without an event.
     ///
-    /// @return whether anything happened in the last of them
+    /// @return whether the last completed second is the one that was being counted; false if empty
+    ///   seconds followed it
     boolean pass(long nowMs, Gauges gauges) {
         if (endMs == 0) {
             endMs = nowMs / SECOND_MS * SECOND_MS + SECOND_MS;
@@ -187,7 +189,7 @@ final class PerSecondMetricsFold implements Copyable {
                 Collections.unmodifiableMap(lag));
     }
 
-    /// The seconds that are over.
+    /// The completed seconds, oldest first.
     List<Second> seconds() {
         return seconds.view();
     }

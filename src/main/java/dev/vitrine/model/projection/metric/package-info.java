@@ -1,2 +1,2 @@
-/// Kafka's metrics, under the names that a production cluster has for them, second by second.
+/// Computes Kafka's metrics for each second, under the names that a production cluster uses.
 package dev.vitrine.model.projection.metric;

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// A change that is worth a sentence. Changes of one moment with the same kind and key share it.
+/// The draft of a news sentence for a change. Changes of one moment with the same kind and key
+/// share one sentence.
 ///
-/// @param sentence for all changes that share it, without a full stop
+/// @param sentence builds the sentence from all changes that share it, without a full stop
 record Draft(News.Kind kind, Object key, Function<List<ClusterChange>, Message> sentence) {
-    /// Only changes with the same sentence share it.
+    /// A draft with a fixed sentence. Only changes with an equal sentence are merged.
     static Draft of(News.Kind kind, Message sentence) {
         return new Draft(kind, sentence, _ -> sentence);
     }

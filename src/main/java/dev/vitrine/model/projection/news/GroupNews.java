@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The sentences on the rebalances of a group.
+/// Drafts the news sentence for a group's rebalance.
 record GroupNews(List<ClusterChange> all, ClusterChange change, String group) {
     @Nullable Draft draft() {
         return switch (change.effect()) {
@@ -66,7 +66,8 @@ record GroupNews(List<ClusterChange> all, ClusterChange change, String group) {
         };
     }
 
-    /// All members join again in a rebalance. So that is the cause only if there is no other.
+    /// The newest member change or topic change that led to the rebalance, or null. All members
+    /// rejoin in a rebalance, so a rejoin is the cause only if there is no other.
     private @Nullable ClusterChange newestCause() {
         List<ClusterChange> causes = new ArrayList<>();
         List<ClusterChange> open = new ArrayList<>(List.of(change));

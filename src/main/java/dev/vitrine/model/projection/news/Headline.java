@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Optional;
 
-/// The two lines for a moment of the cluster. [HeadlineRules] chooses them.
+/// The two lines of text that describe a moment of the cluster. [HeadlineRules] chooses them.
 ///
 /// @param more the second line; may be empty
-/// @param news what one of the lines tells; null for none
-/// @param finding what the first line says; null if it says something else
-/// @param action what one of the lines answers in its own words; otherwise null
-/// @param outcome what one of the lines says; null for none
-/// @param atMs when the newest thing happened or began that the lines tell
+/// @param news the news that one of the lines reports; null for none
+/// @param finding the finding that the first line states; null for none
+/// @param action the user's action that one of the lines confirms; null for none
+/// @param outcome the outcome that one of the lines states; null for none
+/// @param atMs the time of the newest event or state change that the lines report
 public record Headline(
         Message text,
         Message more,
@@ -31,7 +31,7 @@ public record Headline(
         @Nullable ClusterChange action,
         @Nullable Outcome outcome,
         long atMs) {
-    /// How long the second line answers an action that has not caused the worst trouble.
+    /// How long the second line responds to an action that has not caused the worst trouble.
     public static final long ANSWER_MS = 6_000;
 
     public static Headline of(Finding finding) {
@@ -54,7 +54,7 @@ public record Headline(
                 outcome.text(), outcome.more(), null, null, null, outcome, outcome.atMs());
     }
 
-    /// What to say about a watched cluster while nothing happens.
+    /// The text for a watched cluster while nothing happens.
     public static Message ofWatched(Snapshot now) {
         return Message.of(
                 "Vitrine sees %s {broker|brokers}, %s {partition|partitions} and %s"
@@ -62,7 +62,7 @@ public record Headline(
                 now.nodes().size(), now.partitions().size(), now.groups().size());
     }
 
-    /// What free play says.
+    /// The headline for free play.
     ///
     /// @param all the news of the snapshot, oldest first
     /// @return empty before anything has happened
@@ -70,15 +70,16 @@ public record Headline(
         return new HeadlineRules(now, all, findings.all(), true).choose();
     }
 
-    /// What a place says that has only some findings and news, and answers no action.
+    /// The headline for a view that shows only selected findings and news, and does not respond to
+    /// the user's actions.
     ///
     /// @param news oldest first
-    /// @param findings the most serious one first; see [Findings#only]
+    /// @param findings the most serious finding first; see [Findings#only]
     public static Optional<Headline> among(Snapshot now, List<News> news, List<Finding> findings) {
         return new HeadlineRules(now, news, findings, false).choose();
     }
 
-    /// The first line of another headline becomes the second one.
+    /// A copy whose second line is the first line of `other`.
     Headline followedBy(Headline other) {
         return new Headline(
                 text,
@@ -94,7 +95,7 @@ public record Headline(
         return new Headline(text, second, news, finding, action, outcome, atMs);
     }
 
-    /// Whether a line names a broker as one that has got a replica, or is in sync again.
+    /// Whether a line reports that the broker has got a replica, or is in sync again.
     public boolean tellsGainOf(Subject broker) {
         return (outcome != null && outcome.subjects().contains(broker))
                 || (news != null
@@ -109,7 +110,8 @@ public record Headline(
                                                                 .contains(id))));
     }
 
-    /// What led to the first sentence, the first cause last. Empty if that is no longer known.
+    /// The chain of changes that led to the first sentence, with the root cause last. Empty if the
+    /// chain is no longer known.
     public List<ClusterChange> causes(Snapshot now) {
         List<ClusterChange> all = now.diagnostics().changes();
         ClusterChange first = news == null ? action : news.changes().getFirst();

@@ -17,33 +17,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Chooses what to say about a moment, for free play, lessons, the first screen, pages and the top
-/// bar. The first [Rule] that has a headline decides.
+/// Chooses the headline of a moment, for free play, lessons, the first screen, pages and the top
+/// bar. The first [Rule] that yields a headline decides.
 final class HeadlineRules {
-    /// How long news come before routine, and a new remark before a rebalance.
+    /// How long a headline takes precedence over routine news, and a new remark over a rebalance.
     private static final long FRESH_MS = 30_000;
 
-    /// What begins within this time is a side effect of an outcome. It is longer than a consumer's
-    /// session with classroom timings.
+    /// A change within this time after an outcome counts as its side effect. The time is longer
+    /// than a consumer's session timeout with classroom timings.
     private static final long SIDE_EFFECT_MS = 12_000;
 
-    /// A trouble says these with their cause.
+    /// The kinds of news that only repeat a trouble, which also gives the cause.
     private static final Set<Kind> REPEAT_TROUBLES = Set.of(Kind.REFUSAL, Kind.LOSS);
 
-    /// In their order.
+    /// The rules, in order of precedence.
     private enum Rule {
-        /// The worst trouble, and below it the answer to a new action that has not caused it.
+        /// The worst trouble, and below it the response to a new action that has not caused that
+        /// trouble.
         TROUBLE_AND_ANSWER,
         /// The worst trouble, and how its cause leads to the harm.
         TROUBLE,
-        /// What the last action has achieved, or what is left of a trouble.
+        /// The result of the last action, or the recovery from a trouble.
         OUTCOME,
         /// Retention or compaction, when nothing else has happened for a while.
         ROUTINE,
         /// A remark that began after the last action and news.
         REMARK,
         NEWS,
-        /// The last action in its own words.
+        /// The sentence that confirms the last action.
         ACTION
     }
 
@@ -98,7 +99,7 @@ final class HeadlineRules {
         };
     }
 
-    /// A continued cluster has no leaders for a moment.
+    /// Whether a saved cluster has just been continued. Such a cluster briefly has no leaders.
     private boolean isStarting() {
         LastAction last = now.diagnostics().lastAction();
         return last != null
@@ -150,7 +151,8 @@ final class HeadlineRules {
                         .orElse(worst));
     }
 
-    /// After a failover, a student wants to know whether records are gone.
+    /// The headline's text, with a reassurance appended if a failover has certainly lost no
+    /// acknowledged record. A student wants to know that after a failover.
     private Message withoutLoss(Headline told) {
         boolean isWhole =
                 told.news() != null
@@ -165,7 +167,8 @@ final class HeadlineRules {
                 : told.text();
     }
 
-    /// Retention and compaction are news only for the topic that the user has just changed.
+    /// The headline for the news since `fromMs`. Retention and compaction count only for the topic
+    /// that the user has just changed.
     private Optional<Headline> newsFrom(long fromMs) {
         LastAction last = now.diagnostics().lastAction();
         Subject changed = new Subject.OfTopic(last == null ? "" : last.name());
@@ -190,8 +193,8 @@ final class HeadlineRules {
                                 .toList());
     }
 
-    /// An outcome comes before its side effects, such as a rebalance. Empty if the latest headline
-    /// is no such side effect.
+    /// A headline that puts an outcome before its side effects, such as a rebalance. Empty if the
+    /// latest headline is too late to be a side effect, or is routine news.
     private static Optional<Headline> before(Outcome outcome, Optional<Headline> latest) {
         Headline first = Headline.of(outcome);
         Headline other = latest.orElse(null);
@@ -220,8 +223,9 @@ final class HeadlineRules {
         return Optional.empty();
     }
 
-    /// A consumer that comes or goes causes a rebalance, which must not hide the remark about it.
-    /// What is left of a trouble stays until something new happens.
+    /// The headline of a recent remark, or of a finding about an earlier harm. A consumer that
+    /// joins or leaves causes a rebalance, which must not hide the remark about that consumer. An
+    /// earlier harm stays until something new happens.
     private Optional<Headline> remark() {
         long fromMs =
                 Math.max(

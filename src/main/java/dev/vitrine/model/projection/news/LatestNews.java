@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Chooses the sentences for the newest news. A storm of news is summed up.
+/// Chooses the sentences for the newest news. A burst of many news items (a storm) is summarised.
 final class LatestNews {
     /// News that follow each other within this time belong together.
     private static final long GAP_MS_MAX = 2_000;
 
-    /// A longer storm is summed up for its last part.
+    /// Of a longer storm, only this last period is summarised.
     private static final long STORM_MS_MAX = 10_000;
 
-    /// More news at once are a storm.
+    /// More news items than this at once are a storm.
     private static final int SENTENCES_MAX = 2;
 
     private LatestNews() {}
@@ -62,8 +62,9 @@ final class LatestNews {
                         });
     }
 
-    /// The newest news and those that came just before, oldest first. The sentence on a failover
-    /// stands for the broker's other partitions, too.
+    /// The newest news item and the items just before it, oldest first. ISR news with the same
+    /// reason as a leader change is left out, because the failover sentence also covers the
+    /// broker's other partitions.
     private static List<News> together(List<News> all) {
         int from = all.size();
         while (from > 0
@@ -90,7 +91,7 @@ final class LatestNews {
                 : Reason.NONE;
     }
 
-    /// Whether a later news says what is so now.
+    /// Whether a later news item of a similar kind about the same subject supersedes this item.
     private static boolean isOutdated(News news, List<News> all) {
         Set<Subject> about =
                 news.changes().stream().map(ClusterChange::about).collect(Collectors.toSet());

@@ -12,18 +12,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// One sentence on what happened in the cluster, and why: the short form of a
-/// [dev.vitrine.model.projection.cause.CauseChain]. It has only the words of the lessons.
+/// One sentence on a change in the cluster and its cause: the short form of a
+/// [dev.vitrine.model.projection.cause.CauseChain]. It uses only the vocabulary of the lessons.
 ///
-/// @param changes those that it tells, oldest first
-/// @param episode the id of the [Episode] whose result it tells; empty for other news
+/// @param changes the changes that it reports, oldest first
+/// @param episode the id of the [Episode] whose result it reports; empty for other news
 public record News(Kind kind, Message text, List<ClusterChange> changes, OptionalLong episode) {
     /// The text for one partition with a new leader.
     static Message ofFailover(Object cause, int leader, Object partition) {
         return Message.of("%s, so broker %s now leads %s", cause, leader, partition);
     }
 
-    /// Whether a text comes from [#ofFailover], and has its values.
+    /// Whether a text was built by [#ofFailover], and so has that method's arguments as its values.
     public static boolean isFailover(Message text) {
         return text.template().equals(ofFailover("", 0, "").template());
     }
@@ -53,7 +53,7 @@ public record News(Kind kind, Message text, List<ClusterChange> changes, Optiona
             this.rank = rank;
         }
 
-        /// Whether it goes on all the time in a healthy cluster.
+        /// Whether this kind of change occurs constantly in a healthy cluster.
         public boolean isRoutine() {
             return this == RETENTION || this == COMPACTION;
         }
@@ -66,16 +66,18 @@ public record News(Kind kind, Message text, List<ClusterChange> changes, Optiona
         }
     }
 
-    /// The more important one last. Of two equally important ones the newer is.
+    /// Sorts the most important news last. At equal rank, the newer news is more important.
     static final Comparator<News> BY_IMPORTANCE =
             Comparator.comparingInt((News each) -> each.kind.rank).thenComparingLong(News::seq);
 
-    /// The number of its newest change. The view *Why?* shows the whole cause of that.
+    /// The sequence number of its newest change. The view *Why?* shows the full cause chain of that
+    /// change.
     public long seq() {
         return changes.getLast().seq();
     }
 
-    /// The number of its first change. It stays when further changes join.
+    /// The sequence number of its first change. The id stays the same when further changes are
+    /// added.
     public long id() {
         return changes.getFirst().seq();
     }
@@ -88,12 +90,11 @@ public record News(Kind kind, Message text, List<ClusterChange> changes, Optiona
         return changes.getLast().about();
     }
 
-    /// What its last change did.
     public ChangeEffect effect() {
         return changes.getLast().effect();
     }
 
-    /// Whether what its sentence says about the present is still so.
+    /// Whether the state that the sentence describes still holds in the snapshot.
     public boolean holdsIn(Snapshot now) {
         return changes.stream()
                 .allMatch(change ->

@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/// Finds the news in the changes of a snapshot. The equal changes of an episode get one sentence
-/// together, and so do other changes of one moment that have the same cause. It keeps its result
-/// while the changes stay the same.
+/// Turns the changes of a snapshot into news. Equal changes of an episode share one sentence, and
+/// so do other changes of one moment with the same cause. The result is cached until the list of
+/// changes is replaced.
 public final class NewsFeed {
     static final long MOMENT_MS = 300;
 
-    /// A client tries again and again. Within this time that is the same refusal.
+    /// Clients retry, so equal refusals within this time of each other count as one refusal.
     private static final long SAME_REFUSAL_MS = 15_000;
 
     private record Story(Draft draft, List<ClusterChange> changes, OptionalLong episode) {
@@ -97,7 +97,8 @@ public final class NewsFeed {
                 .toList();
     }
 
-    /// The sentences on groups speak of partitions.
+    /// Whether the change is about a group of non-consumers, such as Kafka Connect workers. Such a
+    /// group gets no news, because the sentences on groups mention partitions.
     private static boolean isOfWorkers(ClusterChange change, Snapshot snapshot) {
         Snapshot.GroupView group =
                 change.about() instanceof Subject.OfGroup(String name)

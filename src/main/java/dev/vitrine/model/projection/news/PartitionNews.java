@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/// The sentences on a partition: its leader, its in-sync replicas and its records.
+/// Drafts the news sentence for a change of a partition's leader, in-sync replicas or records.
 record PartitionNews(List<ClusterChange> all, ClusterChange change, TopicPartition id) {
-    /// How long the election of a controller delays a fencing while a majority runs.
+    /// The longest time that a controller election delays a fencing while a majority of the voters
+    /// runs.
     private static final long ELECTION_MS_MAX = 6_000;
 
     /// Null for a change that is not about a partition.
@@ -92,8 +93,10 @@ record PartitionNews(List<ClusterChange> all, ClusterChange change, TopicPartiti
         return moved.before().leader() == moved.now().leader() ? inSync(moved) : leader(moved);
     }
 
+    /// A draft that the changes of several partitions can share.
+    ///
     /// @param one the sentence for this partition alone
-    /// @param many the sentence for a number of partitions
+    /// @param many builds the sentence for a number of partitions
     private static Draft shared(Kind kind, Object key, Message one, IntFunction<Message> many) {
         return new Draft(
                 kind,
@@ -218,7 +221,7 @@ record PartitionNews(List<ClusterChange> all, ClusterChange change, TopicPartiti
                                         Draft.list(left)));
     }
 
-    /// The in-sync replicas of one that the other does not have.
+    /// The brokers that are in the ISR of `one` but not in the ISR of `other`.
     private static List<Integer> without(PartitionChanged one, PartitionChanged other) {
         return one.isr().stream().filter(broker -> !other.isr().contains(broker)).toList();
     }
@@ -261,7 +264,8 @@ record PartitionNews(List<ClusterChange> all, ClusterChange change, TopicPartiti
         };
     }
 
-    /// A new controller restarts each session, so a broker may have been silent for much longer.
+    /// How long a fenced broker was silent. This is normally the session timeout. A new controller
+    /// restarts each session, so the broker may have been silent for much longer.
     private long silentMs(@Nullable ClusterChange fencing, long timeoutMs) {
         ClusterChange end = fencing == null ? null : CauseChain.find(all, fencing.cause());
         long ms = end == null ? 0 : change.atMs() - end.atMs();

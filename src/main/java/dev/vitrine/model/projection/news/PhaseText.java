@@ -26,23 +26,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What the window says during a phase of an episode.
+/// The text that the window shows during a phase of an episode.
 ///
-/// @param text says who does what
+/// @param text the main sentence, which names the actor and the action
 /// @param more explains a term or a consequence; may be empty
-/// @param aside says what a failover does to a group's coordinator; may be empty
+/// @param aside explains how a failover affects a group's coordinator; may be empty
 public record PhaseText(Message text, Message more, Message aside) {
 
     private static final Set<String> EAGER_ASSIGNORS = Set.of("range", "roundrobin", "sticky");
 
-    /// The new owners that a sentence names.
+    /// The maximum number of new partition owners that a sentence names.
     private static final int OWNERS_MAX = 3;
 
     private PhaseText(Message text, Message more) {
         this(text, more, Message.EMPTY);
     }
 
-    /// The second line, for somebody who knows about groups.
+    /// The second line followed by the aside, for a reader who knows about groups.
     public Message moreWithAside() {
         return aside.isEmpty()
                 ? more
@@ -63,7 +63,7 @@ public record PhaseText(Message text, Message more, Message aside) {
         };
     }
 
-    /// The same for a step that has not come yet.
+    /// The name of a step in the row of phases, before its phase has begun.
     public static Message label(Step step) {
         return Message.of(
                 switch (step) {
@@ -134,7 +134,7 @@ public record PhaseText(Message text, Message more, Message aside) {
                         cause, partitions(first.moves()));
     }
 
-    /// @param now the cluster when the phase begins, or later
+    /// @param now a snapshot from the beginning of the phase, or later
     public static PhaseText of(Episode episode, Phase phase, Snapshot now) {
         int broker = episode.broker();
         String group = episode.group();

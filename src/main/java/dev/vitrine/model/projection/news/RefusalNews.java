@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Set;
 
-/// The sentence on an error that a client cannot mend by itself. A finding gives its reason.
+/// Drafts the news sentence for an error that a client cannot recover from by itself. A finding
+/// gives the reason.
 final class RefusalNews {
     private static final Set<String> LASTING =
             Set.of(
@@ -34,7 +35,8 @@ final class RefusalNews {
 
     private RefusalNews() {}
 
-    /// Null for an error that is part of the daily work, such as that of a former leader.
+    /// Null for a routine error, such as the response of a former leader, unless a fault injected
+    /// it.
     static @Nullable Draft draft(ChangeEffect.ErrorAnswered answer) {
         return answer.injected() || LASTING.contains(answer.error())
                 ? Draft.of(

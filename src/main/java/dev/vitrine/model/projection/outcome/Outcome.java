@@ -9,16 +9,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// What an action has achieved for its own subject, or what is left when a trouble has ended.
+/// Describes the result of an action for its own subject, or the recovery from a trouble that has
+/// ended.
 ///
-/// @param text has the names and numbers as its values
+/// @param text a message whose values are the names and numbers
 /// @param more a second sentence; may be empty
-/// @param subjects the main one first
+/// @param subjects the main subject first
 /// @param atMs when the action or the trouble ended
 public record Outcome(Kind kind, Message text, Message more, List<Subject> subjects, long atMs) {
     public enum Kind {
         CLUSTER_BACK,
-        /// A broker runs again. The subjects are the others that do not.
+        /// A broker runs again. The subjects are the brokers that are still down.
         STILL_DOWN,
         /// A static member has its partitions again, and its group has not rebalanced.
         SAME_PLACE,
@@ -32,7 +33,8 @@ public record Outcome(Kind kind, Message text, Message more, List<Subject> subje
         CAUGHT_UP
     }
 
-    /// The newest one of a moment. The end of a trouble counts only until the next action.
+    /// The newest recovery from a trouble, or else the outcome of the last action. A recovery
+    /// counts only until the next action.
     public static Optional<Outcome> of(Snapshot now) {
         return new Recoveries(now)
                 .find()
@@ -40,13 +42,14 @@ public record Outcome(Kind kind, Message text, Message more, List<Subject> subje
                 .or(() -> ofAction(now));
     }
 
-    /// What the last action has achieved; empty while it has not.
+    /// The outcome of the last action; empty while it has none.
     public static Optional<Outcome> ofAction(Snapshot now) {
         return Optional.ofNullable(now.diagnostics().lastAction())
                 .flatMap(action -> new Purposes(action, now).find());
     }
 
-    /// What an action has changed for its subject in another run.
+    /// The outcome of an action in another run, from that run's snapshots before and after the
+    /// action.
     public static Optional<Outcome> ofAction(LastAction action, Snapshot before, Snapshot after) {
         return new Purposes(
                         new LastAction(

@@ -23,10 +23,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the [Outcome] of an action whose news would only tell side effects. For the other actions
-/// the news are the purpose, such as the failover after a kill.
+/// Finds the [Outcome] of an action whose news would report only side effects. Other actions need
+/// no outcome, because the news reports their intended result, such as the failover after a kill.
 record Purposes(LastAction action, Snapshot now) {
-    /// Empty while it is not reached.
+    /// Empty while the action has not reached its goal, and for actions without an outcome.
     Optional<Outcome> find() {
         return switch (action.kind()) {
             case START -> stillDown().or(this::samePlace);
@@ -168,7 +168,7 @@ record Purposes(LastAction action, Snapshot now) {
                                         client.name(), Message.join(", ", settings))));
     }
 
-    /// The change of a single setting has its own sentence.
+    /// Empty unless several settings have changed, because a single change has its own sentence.
     private Optional<Outcome> topicSettings() {
         TopicView topic = now.topic(action.name());
         return topic == null
@@ -214,7 +214,7 @@ record Purposes(LastAction action, Snapshot now) {
         return topic.partitions().stream().map(each -> each.replicas().size()).distinct().toList();
     }
 
-    /// Of a broker that has given up all its replicas, or has got its first ones.
+    /// The outcome for a broker that has given up all its replicas, or has got its first replicas.
     private Optional<Outcome> replicasOfBroker() {
         return now.nodes().stream()
                 .map(NodeView::id)

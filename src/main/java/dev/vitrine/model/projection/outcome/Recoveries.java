@@ -11,7 +11,8 @@ import dev.vitrine.support.text.Message;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Says what is left of the troubles that have ended since the last action, also that nothing is.
+/// Finds the outcomes of troubles that have ended since the last action: stuck records were stored,
+/// or a group has caught up. An outcome also says so if no harm remains.
 record Recoveries(Snapshot now) {
     Stream<Outcome> find() {
         LastAction action = now.diagnostics().lastAction();
@@ -44,7 +45,7 @@ record Recoveries(Snapshot now) {
 
     private Outcome caughtUp(String name, Total total) {
         RecordTotals totals = now.diagnostics().totals();
-        // Only the records of the app's producers are counted when they are read again.
+        // Repeated reads are counted only for the records of the app's producers.
         boolean isWhole =
                 now.topics().stream().noneMatch(Snapshot.TopicView::isFedFromOutside)
                         && Stream.of(Kind.SKIPPED, Kind.DELETED_UNREAD, Kind.READ_TWICE)

@@ -1,4 +1,4 @@
-/// What an action has achieved, and what is left of a trouble. Begin with [Outcome].
+/// Describes the result of an action, and the recovery from a trouble. Begin with [Outcome].
 @NullMarked
 package dev.vitrine.model.projection.outcome;
 

@@ -105,8 +105,8 @@ record ErrorText(KnownCluster cluster, Event.RequestReceived request) {
                 topics(), limit.name(), Names.oneOf(values(limit)));
     }
 
-    /// Empty if enough are in sync: older producers get this error also while their transaction's
-    /// coordinator is busy.
+    /// Empty if enough replicas are in sync. Older producers also get this error while their
+    /// transaction coordinator is busy.
     private Message tooFewInSync() {
         return request.partitions().entrySet().stream()
                 .flatMap(topic ->

@@ -15,9 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the explanation of a refusal needs to know of the cluster.
+/// Tracks the cluster state that the explanation of a refusal needs: settings, brokers, topics and
+/// group types.
 final class KnownCluster implements Copyable {
-    /// Further groups count as unknown.
+    /// The maximum number of tracked groups. Further groups count as unknown.
     private static final int GROUPS_MAX = 10_000;
 
     private final SettingsFold settings = new SettingsFold();
@@ -39,7 +40,8 @@ final class KnownCluster implements Copyable {
             case Event.BrokerRegistered e -> brokers.add(e.broker());
             case Event.BrokerUnregistered e -> brokers.remove(e.broker());
             case Event.TopicCreated e -> {
-                // Each node reports it, and a late one must not reset the topic's settings.
+                // Each node reports the creation, and a late report must not reset the topic's
+                // settings.
                 if (topics.putIfAbsent(e.topic(), new HashMap<>()) == null) {
                     settings.topicCreated(e);
                 }

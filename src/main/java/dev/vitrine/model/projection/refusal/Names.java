@@ -6,16 +6,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Names that a client chose, for one line of text.
+/// Formats names that a client chose, so that they fit safely into one line of text.
 final class Names {
     private static final int CHARS_MAX = 60;
 
-    /// How many alternatives are named.
+    /// The maximum number of names in a list of alternatives.
     private static final int ALTERNATIVES_MAX = 3;
 
     private Names() {}
 
-    /// Shortened, and without characters that a terminal would act on.
+    /// Truncates a long name, and replaces control characters, which a terminal would interpret,
+    /// with `?`.
     static String shown(String name) {
         StringBuilder shown = new StringBuilder();
         name.codePoints()
@@ -30,7 +31,8 @@ final class Names {
                 : Message.of("client %s", shown(id));
     }
 
-    /// `orders or bills`. The event of an answer does not say which topic of the request failed.
+    /// Joins names as alternatives: `orders or bills`. A response event does not say which topic of
+    /// the request failed.
     static Message oneOf(Stream<String> names) {
         List<String> all = names.distinct().limit(ALTERNATIVES_MAX + 1).toList();
         return IntStream.range(0, all.size())

@@ -27,17 +27,19 @@ import java.util.SequencedSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Finds refusals in the events, once for each client and cause. Errors of the app's own clients
-/// are not announced: their cards show them, and lessons cause them on purpose. [#view] has all.
+/// Finds refusals in the events, and reports each once per client and cause. Errors of the app's
+/// own clients are not reported: their cards show the errors, and lessons cause them on purpose.
+/// [#view] includes those clients too.
 public final class RefusalsFold implements Copyable {
-    /// Causes, and clients of the app, that are remembered. Then the oldest is forgotten.
+    /// The maximum number of remembered causes, and of remembered clients of the app. The oldest
+    /// entry is dropped.
     static final int REMEMBERED_MAX = 1_000;
 
     /// How long a topic may take to appear after a client has asked about it. The first answer is
     /// an error even if the broker creates the topic, or the client does.
     static final long CREATION_MS_MAX = 2_000;
 
-    /// How long a refusal counts after its last time.
+    /// How long a refusal stays current after it last occurred.
     private static final long LASTS_MS = 30_000;
 
     private static final Map<String, Errors> ERRORS =
@@ -57,13 +59,14 @@ public final class RefusalsFold implements Copyable {
     /// A connection has one open request at a time.
     private final Map<Wire, Event.RequestReceived> asked = new HashMap<>();
 
-    /// The answers that a topic does not exist, oldest first.
+    /// The responses that reported a missing topic, oldest first. They are announced if the topic
+    /// does not appear in time.
     private final SequencedMap<Cause, Event.ResponseSent> missing = new LinkedHashMap<>();
 
     /// @param request null if the cause does not depend on the cluster's state
     private record Lasting(Usage.Refused refused, Event.@Nullable RequestReceived request) {}
 
-    /// By client.
+    /// The newest refusal of each client.
     private final SequencedMap<String, Lasting> newest = new LinkedHashMap<>();
 
     /// The newest refusal of each client, while it is recent and its explanation still holds.
@@ -214,7 +217,8 @@ public final class RefusalsFold implements Copyable {
         }
     }
 
-    /// A client hides a throttle even more than an error: it is only slow.
+    /// Reports a throttled outside client once. Throttling is even harder to notice than an error,
+    /// because the client is merely slow.
     private void throttled(Event.ClientThrottled e, Consumer<Refusal> found) {
         if (!ofApp.contains(e.clientId())
                 && remember(said, new Cause(e.clientId(), e.key(), e.entity().text()))) {
@@ -282,7 +286,7 @@ public final class RefusalsFold implements Copyable {
         }
     }
 
-    /// @return whether it is new
+    /// @return whether the set did not contain the element yet
     private static <T> boolean remember(SequencedSet<T> all, T one) {
         boolean isNew = all.add(one);
         if (all.size() > REMEMBERED_MAX) {

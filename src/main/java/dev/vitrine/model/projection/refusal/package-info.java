@@ -1,6 +1,6 @@
-/// What brokers refuse to do for outside clients, and the setting behind it.
+/// Explains why brokers refuse requests of outside clients, and names the responsible setting.
 ///
-/// [RefusalsFold] finds each refusal once for a client and a cause. [ErrorText] explains an error
-/// in an answer, and [ClosingText] a closed connection. [KnownCluster] has the settings and topics
-/// that they name.
+/// [RefusalsFold] reports each refusal once per client and cause. [ErrorText] explains an error in
+/// a response, and [ClosingText] a closed connection. [KnownCluster] tracks the settings and topics
+/// that the explanations name.
 package dev.vitrine.model.projection.refusal;

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The accounts of clients, and what findings compare with the state of their groups.
+/// The accounts of all clients, and further data that findings compare with the state of the
+/// clients' groups.
 ///
-/// @param all by the name that the stage shows
-/// @param subscriptions the topics by member id, as far as they are known
-/// @param aheadSinceMs since when a group has had the record at its committed offset
-/// @param owners the client that has last asked for each transactional id
+/// @param all the accounts, by the client name that the stage shows
+/// @param subscriptions the subscribed topics by member id, as far as they are known
+/// @param aheadSinceMs by group and partition, when the group last committed a new offset or
+///   fetched the record at its committed offset
+/// @param owners the client that last requested each transactional id
 public record Accounts(
         Map<String, ClientAccount> all,
         Map<String, List<String>> subscriptions,

@@ -5,17 +5,18 @@ import dev.vitrine.engine.event.Event.LingeringBatch;
 
 import java.util.List;
 
-/// How a producer of the app collects its records in batches, and what that costs.
+/// How a producer of the app collects its records in batches, and the cost in requests, bytes and
+/// latency.
 ///
 /// @param lingering the batches that wait in the producer for more records, the oldest first
-/// @param costs since its newest start
-/// @param before those of its last earlier run with an acknowledged record
+/// @param costs the costs since the producer's newest start
+/// @param before the costs of its last earlier run that had an acknowledged record
 public record Batching(List<LingeringBatch> lingering, Costs costs, Costs before) {
     public static final Batching NONE = new Batching(List.of(), Costs.NONE, Costs.NONE);
 
-    /// @param records those that were acknowledged
-    /// @param requests the Produce requests up to the newest acknowledgement
-    /// @param bytes of these requests
+    /// @param records the number of acknowledged records
+    /// @param requests the number of Produce requests up to the newest acknowledgement
+    /// @param bytes the total size of these requests
     /// @param waitMs the mean time from sending a record to its acknowledgement
     public record Costs(long records, long requests, long bytes, long waitMs) {
         public static final Costs NONE = new Costs(0, 0, 0, 0);
@@ -25,12 +26,13 @@ public record Batching(List<LingeringBatch> lingering, Costs costs, Costs before
         }
     }
 
-    /// The pending records that no request has yet, because their batch waits for more.
+    /// The number of pending records that are not sent yet, because their batch waits for more
+    /// records.
     public long lingeringRecords() {
         return lingering.stream().mapToLong(LingeringBatch::records).sum();
     }
 
-    /// Follows one run of a producer.
+    /// Computes the batching of one run of a producer.
     public static final class Fold implements Copyable {
         private long acknowledgedBefore;
         private long acknowledged;
@@ -38,7 +40,7 @@ public record Batching(List<LingeringBatch> lingering, Costs costs, Costs before
         private long bytes;
         private Batching view = NONE;
 
-        /// The producer has started again. It continues its totals.
+        /// Takes over the totals and costs of the earlier run, after the producer has restarted.
         public void continueAfter(Fold earlier) {
             acknowledgedBefore = earlier.acknowledged;
             acknowledged = earlier.acknowledged;

@@ -7,13 +7,13 @@ import dev.vitrine.support.text.Message;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The root of a trouble: a state, such as "broker 3 is paused", or a setting.
+/// The root cause of a trouble: a state, such as "broker 3 is paused", or a setting.
 ///
-/// @param words how a sentence names it, and the label of the button for its repairs
-/// @param subjects the things that are in this state
-/// @param repairs end it, in this order; empty if no repair of a fault does
-/// @param setting that decides it; empty for none
-/// @param sinceMs 0 if that is not known
+/// @param words the phrases that name the cause in a sentence, and the label of its repair button
+/// @param subjects the subjects that are in this state
+/// @param repairs the repairs that end the cause, in order; empty if no fault repair ends it
+/// @param setting the responsible setting; empty for none
+/// @param sinceMs when the cause began; 0 if that is not known
 public record Cause(
         Kind kind,
         FaultCause words,
@@ -42,14 +42,14 @@ public record Cause(
         OPEN_TRANSACTION,
         /// A setting, a right or a missing topic.
         SETTING,
-        /// It has happened or has ended, and nothing undoes its harm.
+        /// The cause lies in the past, and nothing undoes its harm.
         PAST;
 
         public boolean isOfNodes() {
             return state() == NODE_DOWN || this == NODE_PAUSED || this == CUT_OFF;
         }
 
-        /// Among other nodes that are down, one with a full disk is just down.
+        /// The kind for comparing causes. A node with a full disk counts as a node that is down.
         public Kind state() {
             return this == DISK_FULL ? NODE_DOWN : this;
         }
@@ -57,7 +57,7 @@ public record Cause(
 
     /// A cause without a repair.
     ///
-    /// @param text follows "because"
+    /// @param text the clause that follows "because"
     public static Cause of(
             Kind kind, Message text, String setting, long sinceMs, Subject... subjects) {
         return new Cause(
@@ -69,7 +69,7 @@ public record Cause(
                 sinceMs);
     }
 
-    /// @param past its text after it has ended
+    /// A copy with another text for the time after the cause has ended.
     public Cause later(Message past) {
         return new Cause(
                 kind,
@@ -80,12 +80,12 @@ public record Cause(
                 sinceMs);
     }
 
-    /// The same cause after it has ended.
+    /// A copy of kind `PAST`, with the past text and without repairs.
     public Cause ended() {
         return of(Kind.PAST, words.past(), setting, sinceMs, subjects.toArray(Subject[]::new));
     }
 
-    /// Follows "because".
+    /// The clause that follows "because".
     public Message text() {
         return words.text();
     }

@@ -4,7 +4,8 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.support.text.Message;
 
-/// What a [ClusterChange] did, as data. Only changes that are explained to students have one.
+/// The effect of a [ClusterChange], as structured data. Only changes that are explained to students
+/// have an effect.
 public sealed interface ChangeEffect {
     ChangeEffect NONE = new None();
 
@@ -14,20 +15,20 @@ public sealed interface ChangeEffect {
     record PartitionMoved(Event.PartitionChanged before, Event.PartitionChanged now, Reason why)
             implements ChangeEffect {}
 
-    /// A broker may no longer lead.
+    /// The controller fenced a broker, so the broker may no longer lead.
     record BrokerFenced(int broker, Reason why) implements ChangeEffect {}
 
     record MemberJoined(String client) implements ChangeEffect {}
 
-    /// A member that the group has already asks for a rebalance.
+    /// An existing member asks for a rebalance.
     record MemberRejoined(String client) implements ChangeEffect {}
 
     record GroupTopicChanged(String topic) implements ChangeEffect {}
 
     /// A broker answered a client with an error.
     ///
-    /// @param error by Kafka's name
-    /// @param injected whether a fault chose it
+    /// @param error Kafka's name of the error
+    /// @param injected whether a fault injected the error
     record ErrorAnswered(String client, String error, boolean injected) implements ChangeEffect {}
 
     record MemberLeft(String client, Reason why) implements ChangeEffect {}
@@ -40,9 +41,9 @@ public sealed interface ChangeEffect {
     /// A group has no members any more.
     record GroupEmptied() implements ChangeEffect {}
 
-    /// A user or a program has done something.
+    /// A user or a program has performed an action.
     ///
-    /// @param answer a whole sentence in the past tense
+    /// @param answer the confirmation, a whole sentence in the past tense
     record Done(Message answer) implements ChangeEffect {}
 
     /// A broker deleted records that the leader does not have.

@@ -8,16 +8,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// What the brokers have seen of one client, in all its starts.
+/// The brokers' observations of one client, across all its starts.
 ///
 /// @param name its client id, perhaps with a number
-/// @param software the library with its version; empty if it names none
-/// @param declared the values of each setting, by its name in Kafka's Java client
+/// @param software the client library with its version; empty if the client names none
+/// @param declared the values of each setting, by the setting's name in Kafka's Java client
 /// @param subscribed the topics of its newest subscription in each group
-/// @param tallies by partition
-/// @param errors how many answers had each, by texts such as `NOT_ENOUGH_REPLICAS (Produce)`
-/// @param departures how often it ceased to be a member for each reason
-/// @param sinceMs its first connection
+/// @param tallies the record counts by partition
+/// @param errors the number of responses with each error, by keys such as `NOT_ENOUGH_REPLICAS
+///   (Produce)`
+/// @param departures how often it ceased to be a group member, by reason
+/// @param sinceMs the time of its first connection
 public record ClientAccount(
         String name,
         String software,
@@ -31,7 +32,7 @@ public record ClientAccount(
         Map<Reason, Long> departures,
         long sinceMs,
         ClientTimes times) {
-    /// The most keys that are told apart.
+    /// The maximum number of distinct record keys that are counted.
     public static final int KEYS_MAX = 100;
 
     public enum Count {
@@ -40,32 +41,33 @@ public record ClientAccount(
         METADATA_REQUESTS,
         PRODUCER_ID_REQUESTS,
         PRODUCER_IDS,
-        /// How long these requests have waited for their answers.
+        /// The total time that InitProducerId requests have waited for their responses.
         PRODUCER_ID_WAIT_MS,
-        /// Those that stored records.
+        /// Produce requests that stored records.
         PRODUCE_REQUESTS,
-        /// The sum of its tallies. It includes records whose partition no event names, like
-        /// [#FETCHED].
+        /// The written records, summed over all tallies. Like [#FETCHED], it also includes records
+        /// whose partition no event names.
         WRITTEN,
-        /// Requests whose records were made just after the answer before.
+        /// Produce requests whose records were created just after the previous response.
         AFTER_ANSWER,
-        /// Requests with a timestamp.
+        /// Produce requests that have a record timestamp, and so a known record age.
         AGES,
         AGE_MS_SUM,
         OLDEST_MS,
-        /// The different ones in the sample.
+        /// The distinct record keys in the sample.
         KEYS,
         FETCHES,
         FETCHED,
         FETCHED_ABORTED,
-        /// Answers to a fetch for whose oldest record the time in the log is known.
+        /// Fetch responses with a known delay: the time from the append of their oldest record to
+        /// the response.
         DELAYS,
         DELAY_MS_SUM,
         LONGEST_DELAY_MS,
         COMMITS,
-        /// From the first commit to the last.
+        /// The time from the first commit to the last.
         COMMIT_SPAN_MS,
-        /// Offsets that a producer has sent to a transaction.
+        /// Offset commits that a producer has sent to a transaction.
         TRANSACTIONAL_COMMITS,
         ASSIGNMENTS,
         TRANSACTIONS,

@@ -7,15 +7,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/// What the brokers have seen a client do since its newest start. It stays for some time after the
-/// client has left [Snapshot#clients]. A time is [#NEVER] for something that did not happen.
+/// A client's activity since its newest start, as the brokers have seen it. It is kept for some
+/// time after the client has left [Snapshot#clients]. A time is [#NEVER] if its event did not
+/// happen.
 ///
 /// @param group empty for none
-/// @param topics those that its newest Metadata request named
+/// @param topics the topics that its newest Metadata request named
 /// @param leftAtMs when it ended, or closed its last connection itself
-/// @param fetchedAtMs its newest Fetch request or answer
-/// @param committedAtMs its newest request to commit
-/// @param readings by partition; empty in recordings up to version 12
+/// @param fetchedAtMs the time of its newest Fetch request or response
+/// @param committedAtMs the time of its newest commit request
+/// @param readings its fetch position in each partition; empty in recordings up to version 12
 /// @param membership null unless it has asked to join its group
 
 public record ClientActivity(
@@ -59,7 +60,7 @@ public record ClientActivity(
                 && (hasOpenFetch ? fetchedAtMs : nowMs) - its.fetchedAtMs() < READER_IDLE_MS_MAX;
     }
 
-    /// The partitions that it fetches at a moment.
+    /// The fetch positions of the partitions that the client is reading at this time.
     public List<FetchPosition> current(long nowMs) {
         return readings.values().stream().filter(each -> fetches(each.id(), nowMs)).toList();
     }

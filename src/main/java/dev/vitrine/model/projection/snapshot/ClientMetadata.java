@@ -9,12 +9,12 @@ import java.util.List;
 
 /// The cached metadata of a client of the app, compared with the cluster's state.
 ///
-/// @param leaders by partition; what its cached metadata says
-/// @param assignment the partitions that it considers its own
-/// @param memberId as its group knows it, empty when it is in none
+/// @param leaders each partition's leader, according to the cached metadata
+/// @param assignment the partitions that the client considers its own
+/// @param memberId its member id; empty when it is in no group
 /// @param generation its generation, or member epoch; below zero when it has none
 /// @param stale its outdated entries for partitions that it writes to or owns, leaders first
-/// @param healed entries that were outdated, oldest first, at most [#HEALED_MAX]
+/// @param healed formerly outdated entries, oldest first, at most [#HEALED_MAX]
 public record ClientMetadata(
         String client,
         List<Leader> leaders,
@@ -29,7 +29,7 @@ public record ClientMetadata(
     /// How many partitions of a client have their leaders compared; more are left out.
     public static final int PARTITIONS_MAX = 1_024;
 
-    /// @param node below zero when it knows none
+    /// @param node below zero if the client knows no leader
     public record Leader(TopicPartition id, int node) {}
 
     public enum About {
@@ -39,11 +39,11 @@ public record ClientMetadata(
 
     /// An outdated entry.
     ///
-    /// @param id the partition whose leader it is about; null for an assignment
-    /// @param believed in words: `1`, `orders-0 orders-1`, `nobody`
+    /// @param id the partition whose leader is outdated; null for an assignment
+    /// @param believed the client's value as text: `1`, `orders-0 orders-1`, `nobody`
     /// @param truth the cluster's value
-    /// @param sinceMs when the two began to differ
-    /// @param untilMs when they agreed again; [#STILL] while they do not
+    /// @param sinceMs when the two values began to differ
+    /// @param untilMs when they agreed again; [#STILL] while they differ
     public record Stale(
             About about,
             @Nullable TopicPartition id,
@@ -62,7 +62,7 @@ public record ClientMetadata(
             return Math.max(0, (isOver() ? untilMs : nowMs) - sinceMs);
         }
 
-        /// `leader of orders-0`, `its partitions`
+        /// The label of the entry: `leader of orders-0` or `its partitions`.
         public Message what() {
             return about == About.LEADER
                     ? Message.of("leader of %s", id)

@@ -2,11 +2,11 @@ package dev.vitrine.model.projection.snapshot;
 
 import dev.vitrine.engine.event.Event;
 
-/// What kind of client sends a request.
+/// The kind of client that a request suggests.
 public enum ClientRole {
-    /// Every client asks for versions and metadata.
+    /// The request reveals no role. For example, every client asks for versions and metadata.
     UNKNOWN,
-    /// It asks for a group's coordinator or for offsets. Admin clients do that too.
+    /// The client asks for a group's coordinator or for offsets. Admin clients do that too.
     PROBABLY_CONSUMER,
     CONSUMER,
     PRODUCER,
@@ -68,7 +68,8 @@ public enum ClientRole {
         return this != UNKNOWN && this != PROBABLY_CONSUMER;
     }
 
-    /// What is known after another request. A certain role stays.
+    /// The client's role after a further request that suggests `next`. A certain role never
+    /// changes.
     public ClientRole then(ClientRole next) {
         return isCertain() || next == UNKNOWN ? this : next;
     }

@@ -6,13 +6,14 @@ import java.util.List;
 
 /// A change in the cluster, with its cause.
 ///
-/// @param seq counts all changes; the newest [SnapshotLimits#CHANGES_MAX] are kept
-/// @param message what happened, a plain sentence without a full stop
-/// @param because the reason in words, up to the setting; empty when none was given
-/// @param setting the setting and its value in force that decided it, `name = value`; empty when
-///   none did
-/// @param cause the number of the change that led to it, [#ROOT] or [#UNKNOWN]
-/// @param otherCauses the numbers of other changes that were needed for it
+/// @param seq the sequence number among all changes; the newest [SnapshotLimits#CHANGES_MAX] are
+///   kept
+/// @param message describes the change, in a plain sentence without a full stop
+/// @param because the text of the reason, without the setting; empty when no reason was given
+/// @param setting the responsible setting and its effective value, as `name = value`; empty for
+///   none
+/// @param cause the sequence number of the change that led to this change, [#ROOT] or [#UNKNOWN]
+/// @param otherCauses the sequence numbers of other changes that were also necessary
 public record ClusterChange(
         long seq,
         long atMs,
@@ -24,7 +25,8 @@ public record ClusterChange(
         long cause,
         List<Long> otherCauses,
         ChangeEffect effect) {
-    /// It has no cause in the cluster: a person, a fault or a start of a process.
+    /// The change has no cause in the cluster: it comes from a person, a fault or the start of a
+    /// process.
     public static final long ROOT = -1;
 
     /// No event gives its cause.
@@ -54,7 +56,7 @@ public record ClusterChange(
         GROUP,
         CLIENT,
         TRANSACTION,
-        /// What a user did, if it is of no other kind.
+        /// A user's action that is of no other kind.
         ACTION,
         ERROR
     }
@@ -74,12 +76,12 @@ public record ClusterChange(
                 seq, atMs, kind, message, because, setting, about, cause, otherCauses, what);
     }
 
-    /// What changed, in English.
+    /// The message in English.
     public String text() {
         return message.toString();
     }
 
-    /// The reason up to its setting, in English.
+    /// The reason in English, without the setting.
     public String why() {
         return because.toString();
     }

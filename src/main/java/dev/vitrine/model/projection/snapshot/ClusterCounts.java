@@ -6,8 +6,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 
 import java.util.List;
 
-/// What the window counts: brokers without nodes that are only controllers, and partitions without
-/// those of Kafka's internal topics.
+/// The counts that the window shows. They exclude controller-only nodes, and Kafka's internal
+/// topics with their partitions.
 ///
 /// @param brokersDown brokers whose process does not run
 public record ClusterCounts(

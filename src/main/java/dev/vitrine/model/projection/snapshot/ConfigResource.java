@@ -2,7 +2,7 @@ package dev.vitrine.model.projection.snapshot;
 
 import dev.vitrine.engine.event.Event;
 
-/// What a setting belongs to.
+/// The resource that a setting belongs to, such as a topic or all brokers.
 public sealed interface ConfigResource {
     record OfTopic(String topic) implements ConfigResource {}
 
@@ -14,7 +14,7 @@ public sealed interface ConfigResource {
     /// @param name as [Event.ConfigChanged#resource]
     record Other(String name) implements ConfigResource {}
 
-    /// Reads the name that an event gives.
+    /// Parses the resource name of the event.
     static ConfigResource of(Event.ConfigChanged event) {
         String topic = "topic ";
         String name = event.resource();

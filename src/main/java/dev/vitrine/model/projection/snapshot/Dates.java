@@ -2,23 +2,24 @@ package dev.vitrine.model.projection.snapshot;
 
 import java.util.List;
 
-/// Maps the cluster's time to the wall clock date, which a client's log has for that moment.
+/// Maps the cluster's time to wall clock time, which a client's log shows for the same moment.
 ///
 /// @param points oldest first, at most [#POINTS_MAX]
 public record Dates(List<Point> points) {
     public static final int POINTS_MAX = 256;
     public static final long UNKNOWN = -1;
 
-    /// While nothing is known the cluster's time is the date.
+    /// The mapping without points, in which wall clock time equals the cluster's time.
     static final Dates NONE = new Dates(List.of());
 
-    /// From the cluster's time `atMs` on.
+    /// The mapping that applies from the cluster's time `atMs` on.
     ///
-    /// @param slowdown how many seconds passed outside in a second; 0 while the cluster's time
-    ///   stands still
+    /// @param slowdown wall clock seconds per second of the cluster's time; 0 while the cluster's
+    ///   time is paused
     public record Point(long atMs, long dateMs, int slowdown) {}
 
-    /// @return [#UNKNOWN] when it is no longer kept
+    /// @return the wall clock time in milliseconds; [#UNKNOWN] if the point for that time is no
+    ///   longer kept
     public long at(long clusterMs) {
         for (Point point : points.reversed()) {
             if (point.atMs <= clusterMs) {

@@ -6,18 +6,19 @@ import dev.vitrine.engine.event.TopicPartition;
 
 import java.util.List;
 
-/// What became of the newest send of a producer of the app. A send begins when the producer gets
-/// records while none is pending. Its result stays until the next send.
+/// The progress and result of the newest send of a producer of the app. A send begins when the
+/// producer gets records while none is pending. Its result stays until the next send.
 ///
-/// @param attempts those for one partition or broker oldest first, the others in a fixed order. For
-///   each broker there is at most one that ended without an answer, and one other
-/// @param records how many the send has. After a failure: those that were pending then, and all
-///   later ones
+/// @param attempts attempts for the same partition or broker are oldest first; the others are in a
+///   fixed order. Each broker has at most one attempt that ended without a response, and one other
+///   attempt
+/// @param records the number of records in the send. After a failure, it counts the records that
+///   were pending then, and all later records
 /// @param first the first of these records, as many as are known
-/// @param newest the last records of the producer, also of earlier sends; oldest first
-/// @param hasFailed whether the producer gave up a record of this send
-/// @param batching of all its sends
-/// @param piles its pending records by partition
+/// @param newest the producer's last records, including records of earlier sends; oldest first
+/// @param hasFailed whether the producer gave up on a record of this send
+/// @param batching the batching of all the producer's sends
+/// @param piles the producer's pending records by partition
 public record Delivery(
         List<Attempt> attempts,
         long records,
@@ -31,7 +32,7 @@ public record Delivery(
             new Delivery(
                     List.of(), 0, List.of(), List.of(), false, Batching.NONE, List.of(), false);
 
-    /// A record without an answer is on its normal way for this long.
+    /// How long a record may wait for a response before it is overdue.
     private static final long NORMAL_WAY_MS = 500;
 
     /// Whether the records of a pile have waited for longer than usual.
@@ -75,11 +76,13 @@ public record Delivery(
 
     /// The newest Produce request to a broker.
     ///
-    /// @param error Kafka's name of the error in the answer; empty for none
+    /// @param error Kafka's name of the error in the response; empty for none
     /// @param number 1 for the first try, and 2 at the second broker; [#MANY] for a later try
-    /// @param leader the other broker that led when this one refused; [#UNKNOWN] for none
-    /// @param storedAt the offset at which the broker had the batch already; [#UNKNOWN] for none
-    /// @param injected whether a fault chose the error
+    /// @param leader the other broker that was the leader when this broker refused; [#UNKNOWN] for
+    ///   none
+    /// @param storedAt the offset at which the broker had already stored the batch; [#UNKNOWN] for
+    ///   none
+    /// @param injected whether a fault injected the error
     public record Attempt(
             int node,
             List<TopicPartition> partitions,
@@ -118,7 +121,6 @@ public record Delivery(
                     injected && itsError.equals(error));
         }
 
-        /// The same with the error of an answer.
         public Attempt withError(String itsError, boolean isInjected) {
             return new Attempt(
                     node, partitions, result, itsError, number, leader, storedAt, isInjected);

@@ -13,7 +13,9 @@ public sealed interface Denial {
 
     Message message();
 
-    /// @param user empty if the cluster does not know it
+    /// A failed login.
+    ///
+    /// @param user empty if the cluster does not know the user
     record OfLogin(int node, String user, Reason why) implements Denial {
         @Override
         public Message message() {
@@ -21,7 +23,7 @@ public sealed interface Denial {
         }
     }
 
-    /// The texts are those of an [AclRule].
+    /// A request that the user is not authorized for. The strings are spelled as in an [AclRule].
     record OfRight(
             int node,
             String user,
@@ -64,24 +66,26 @@ public sealed interface Denial {
             };
         }
 
-        /// With this right alone, a producer or consumer would fail at a later request. A tool that
-        /// only looks sends the same requests, and needs no more.
+        /// Whether only a preparatory Describe check failed. With that right alone, a producer or
+        /// consumer would fail at a later request. A read-only tool sends the same requests, and
+        /// needs no further right.
         private boolean isOnlyTheFirstCheck() {
             return operation.equals("DESCRIBE") && BEFORE_WORK.contains(api);
         }
 
-        /// A producer gets its id with Write on any topic (KIP-679). The broker reports the older
-        /// right IdempotentWrite, with which the producer still could write nothing.
+        /// Whether the request for a producer id was denied. A producer gets its id with Write on
+        /// any topic (KIP-679). The broker reports the older right IdempotentWrite, which alone
+        /// would not let the producer write.
         private boolean isOfProducerId() {
             return operation.equals("IDEMPOTENT_WRITE");
         }
 
-        /// The missing right, as `kafka-acls` takes it.
+        /// The missing right, spelled as `kafka-acls` expects it.
         public String right() {
             return AclRule.wordOf(isOfProducerId() ? "WRITE" : operation);
         }
 
-        /// On what [#right] is missing.
+        /// The resource on which [#right] is missing.
         public Message resource() {
             return isOfProducerId()
                     ? Message.of("its topic")
@@ -92,8 +96,8 @@ public sealed interface Denial {
             return resourceType.equals(AclRule.TOPIC) && resourceName.equals(topic);
         }
 
-        /// Whether an ACL allows or denies just this. To allow some operations also allows
-        /// Describe.
+        /// Whether an ACL allows or denies this operation for this user and resource. An ACL that
+        /// allows certain other operations also allows Describe.
         public boolean isDecidedBy(AclRule acl) {
             if (isOfProducerId() && acl.resourceType().equals(AclRule.TOPIC)) {
                 return acl.isFor(user)

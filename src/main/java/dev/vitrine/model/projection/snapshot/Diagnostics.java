@@ -6,16 +6,18 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// What an engineer looks at: the quorum, why something changed, invariants, metrics and incidents.
+/// The diagnostic part of a snapshot: the quorum, changes with their causes, invariants, metrics
+/// and incidents.
 ///
 /// @param changes changes with their causes, oldest first, at most [SnapshotLimits#CHANGES_MAX]
 /// @param episodes oldest first, at most [Episode#EPISODES_MAX]
 /// @param checks the invariants, in a fixed order
-/// @param incidents ordered by start: all open ones, and the newest [Incident#INCIDENTS_MAX] that
-///   are over
-/// @param tables those in the databases of the clients, in the order of their creation
+/// @param incidents ordered by start: all open incidents, and the newest [Incident#INCIDENTS_MAX]
+///   ended incidents
+/// @param tables the tables in the clients' databases, in the order of their creation
 /// @param observation null unless the cluster is watched from outside
-/// @param lastAction null before the user's first action, while one runs, and after one has failed
+/// @param lastAction null before the user's first action, while an action runs, and after an action
+///   has failed
 public record Diagnostics(
         QuorumStatus quorum,
         List<ClusterChange> changes,

@@ -11,12 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A change that takes several steps: a failover, a broker's return, an election or a rebalance.
-/// One cause gives one episode, however many partitions or groups it has.
+/// One cause gives one episode, however many partitions or groups it affects.
 ///
-/// @param id counts the episodes of a run
+/// @param id the episode's sequence number in its run
 /// @param subjects the broker that fails or returns, the groups that rebalance, or the cluster
-/// @param phases those that have begun, in the order of their first events; at least one
-/// @param changes the numbers of its [ClusterChange]s of leaders, in-sync replicas and groups
+/// @param phases the phases that have begun, in the order of their first events; at least one
+/// @param changes the sequence numbers of its [ClusterChange]s of leaders, in-sync replicas and
+///   groups
 /// @param awaited the step that has to come before the episode is over; null for none
 /// @param dueMs the episode is stuck if the awaited step has not come by then
 public record Episode(
@@ -28,10 +29,11 @@ public record Episode(
         @Nullable Step awaited,
         long dueMs) {
 
-    /// The newest episodes that a snapshot has.
+    /// The maximum number of episodes in a snapshot; the newest are kept.
     public static final int EPISODES_MAX = 100;
 
-    /// The phases of one episode. A group that goes on rebalancing begins another episode.
+    /// The maximum number of phases in one episode. A group that goes on rebalancing begins another
+    /// episode.
     public static final int PHASES_MAX = 8;
 
     public enum Kind {
@@ -70,7 +72,7 @@ public record Episode(
         READING
     }
 
-    /// An event of the run.
+    /// The position of an event in the run.
     ///
     /// @param events the number of events up to this one, as in [Snapshot.Counters#events]
     public record Mark(long events, long atMs) {}
@@ -78,8 +80,8 @@ public record Episode(
     /// The leader or the owner of a partition, or the coordinator of a group, before and after a
     /// phase.
     ///
-    /// @param from a node or a client; null for nobody, like `to`. When reading resumes it is the
-    ///   group, if that has committed an offset
+    /// @param from a node or a client; null for nobody, like `to`. When reading resumes, `from` is
+    ///   the group if the group has committed an offset
     /// @param isUnclean whether the new leader was neither in sync nor eligible
     public record Move(
             Subject thing, @Nullable Subject from, @Nullable Subject to, boolean isUnclean) {
@@ -95,10 +97,11 @@ public record Episode(
     /// One step of an episode.
     ///
     /// @param last its newest event before the next phase began
-    /// @param authority the node that is the controller; in a rebalance, the coordinator. It is -1
-    ///   if that is not known
+    /// @param authority the node that is the controller; in a rebalance, the coordinator; -1 if
+    ///   unknown
     /// @param actors the nodes or clients that take the step
-    /// @param moves one for each thing that the step is about; none for Kafka's own topics
+    /// @param moves one move for each partition or group that the step affects; none for Kafka's
+    ///   internal topics
     /// @param why the time limit of a wait, or the reason of a decision or a removal
     public record Phase(
             Step step,

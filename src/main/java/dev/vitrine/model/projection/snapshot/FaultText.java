@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.function.IntFunction;
 
-/// What people read about a fault: `the disk of broker 2 is full`. [Fault] has the sentences.
+/// Describes a fault for the user: `the disk of broker 2 is full`. [Fault] defines the sentences.
 ///
-/// @param names what a node is called: `broker 2`
+/// @param names gives the display name of a node, such as `broker 2`
 public record FaultText(IntFunction<Message> names) {
-    /// With the names that nodes have in a snapshot.
+    /// Creates an instance that calls each node a broker or a controller, according to the
+    /// snapshot.
     public static FaultText in(Snapshot snapshot) {
         return new FaultText(node -> {
             Snapshot.NodeView view = snapshot.node(node);
@@ -22,8 +23,8 @@ public record FaultText(IntFunction<Message> names) {
         });
     }
 
-    /// The fault that an event names; null when this release does not know it, as in the recording
-    /// of a newer one.
+    /// Parses the fault text of an event. Returns null if this release does not know the fault, as
+    /// in a recording from a newer release.
     static @Nullable public Fault read(String words) {
         try {
             return Fault.parse(words);
@@ -40,8 +41,8 @@ public record FaultText(IntFunction<Message> names) {
         };
     }
 
-    /// Whether other events report the same: a node reports its own end and pause, and that a frame
-    /// is dropped.
+    /// Whether another event reports the fault too. A node reports its own end, its pause, and a
+    /// dropped frame.
     public boolean hasOwnEvent(Fault fault) {
         return fault.description(names).hasOwnEvent();
     }
@@ -56,15 +57,15 @@ public record FaultText(IntFunction<Message> names) {
         return fault.description(names).sentence();
     }
 
-    /// How a sentence names a fault that does harm. A repair has only its sentence.
+    /// The phrases that name a harmful fault as a cause. For a repair, its plain sentence is used.
     public FaultCause asCause(Fault fault) {
         FaultCause cause = fault.asCause(names);
         return cause == null ? new FaultCause(of(fault), of(fault), Message.EMPTY) : cause;
     }
 
-    /// Whether the user dropped a frame, not a lasting [Fault.Drop].
+    /// Whether the user dropped a frame, as opposed to a lasting [Fault.Drop].
     ///
-    /// @param words those of the fault that dropped it, from its event
+    /// @param words the text of the fault that dropped the frame, from the event
     public static boolean isByHand(String words) {
         return !(read(words) instanceof Fault.Drop);
     }

@@ -4,15 +4,16 @@ import dev.vitrine.engine.event.TopicPartition;
 
 import org.jspecify.annotations.Nullable;
 
-/// Where a consumer fetches in one partition. A broker does not see what its program has processed.
+/// A consumer's fetch position in one partition. A broker does not see which records the program
+/// has processed.
 ///
 /// @param start the offset of its first fetch
-/// @param position the next offset that it has not got
-/// @param records how many it has got
-/// @param logStart where the log began at its first fetch
-/// @param sinceMs its first fetch
+/// @param position the next offset that it has not received
+/// @param records the number of records that it has received
+/// @param logStart the log start offset at its first fetch
+/// @param sinceMs the time of its first fetch
 /// @param movedAtMs when its position last changed
-/// @param fetchedAtMs the newest answer
+/// @param fetchedAtMs the time of the newest response
 /// @param jump null unless its offset was out of range
 
 public record FetchPosition(
@@ -26,9 +27,9 @@ public record FetchPosition(
         long movedAtMs,
         long fetchedAtMs,
         @Nullable Jump jump) {
-    /// Where its first offset came from.
+    /// Where the consumer's first offset came from.
     public enum Origin {
-        /// It asked for the end of the log, and its group had no committed offset.
+        /// The consumer asked for the end of the log, and its group had no committed offset.
         END,
         COMMIT,
         OTHER

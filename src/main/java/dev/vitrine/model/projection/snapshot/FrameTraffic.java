@@ -9,17 +9,16 @@ import org.jspecify.annotations.Nullable;
 import java.util.Comparator;
 import java.util.List;
 
-/// The pace of time, and the frames that wait in transit.
+/// The speed of the cluster's time, and the frames that wait in transit.
 ///
-/// @param paused whether the time stands still
-/// @param slowdown how many wall clock seconds a second takes while it runs
-/// @param waiting the frames that wait, the one that has waited longest first, at most
-///   [SnapshotLimits#PARKED_MAX]
-/// @param more how many more frames wait
-/// @param swallowed the frames that were dropped last, oldest first, at most
+/// @param paused whether the cluster's time is paused
+/// @param slowdown wall clock seconds per second of the cluster's time while it runs
+/// @param waiting the waiting frames, oldest first, at most [SnapshotLimits#PARKED_MAX]
+/// @param more the number of further waiting frames
+/// @param swallowed the most recently dropped frames, oldest first, at most
 ///   `FrameTrafficFold.SWALLOWED_MAX`
-/// @param dates the wall clock dates
-/// @param faults the faults of links that are in effect
+/// @param dates the mapping to wall clock time
+/// @param faults the link faults that are in effect
 public record FrameTraffic(
         boolean paused,
         int slowdown,
@@ -38,17 +37,17 @@ public record FrameTraffic(
     /// @param byHand whether the user dropped it, and not a fault of its link
     public record Swallowed(Held frame, long atMs, boolean byHand) {}
 
-    /// A frame that waits in transit. An end is a node's number or [Event#OUTSIDE].
+    /// A frame that waits in transit. `from` and `to` are each a node id or [Event#OUTSIDE].
     ///
-    /// @param frame its number
-    /// @param node where it waits
-    /// @param connection of that node
-    /// @param apiKey Kafka's number of the API; -1 when it is not known
+    /// @param frame the frame's number
+    /// @param node the node where it waits
+    /// @param connection the connection's number at that node
+    /// @param apiKey Kafka's API key; -1 when it is not known
     /// @param isAnswer whether it is a response
     /// @param sinceMs when it arrived there
-    /// @param untilMs when it continues by itself; -1 when it does not
-    /// @param client the client at its one end; empty when both are nodes, and for a client that
-    ///   has not sent its id yet
+    /// @param untilMs when it continues by itself; -1 if it waits until it is released
+    /// @param client the client that sends or receives it; empty between two nodes, and for a
+    ///   client that has not sent its id yet
     public record Held(
             long frame,
             int node,
@@ -103,8 +102,8 @@ public record FrameTraffic(
         return waiting.stream().filter(Held::isHeld).count();
     }
 
-    /// The frames that a fault holds. While the time stands still, all others are held, too. They
-    /// are sorted by their ends and their API, because they arrive in any order.
+    /// The frames that a fault holds, excluding frames that are held only because time is paused.
+    /// They are sorted by client, sender, receiver and API, because they arrive in any order.
     public List<Held> heldByFaults() {
         return waiting.stream()
                 .filter(each ->
@@ -123,7 +122,7 @@ public record FrameTraffic(
                 .toList();
     }
 
-    /// The frame of that number; null when it does not wait, or is only counted.
+    /// The waiting frame with that number; null if it does not wait, or is only counted in `more`.
     public @Nullable Held frame(long number) {
         for (Held each : waiting) {
             if (each.frame() == number) {
@@ -133,8 +132,8 @@ public record FrameTraffic(
         return null;
     }
 
-    /// The first frame of the queue in which another one waits; null when that one is the first.
-    /// Those of a connection keep their order.
+    /// The head of the queue in which the frame `of` waits; null if `of` is the head. The frames of
+    /// a connection keep their order.
     public @Nullable Held first(Held of) {
         for (Held each : waiting) {
             if (each.frame() < of.frame() && each.isWith(of)) {

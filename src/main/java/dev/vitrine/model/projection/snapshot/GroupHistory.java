@@ -9,18 +9,18 @@ import java.util.List;
 /// members. It comes from the events of its coordinator, and from the listeners of the members that
 /// run in the app. Immutable.
 ///
-/// Times are the engine's. A partition has at most one owner at any moment, even if a removed
-/// member still considers it its own.
+/// Times are engine time. A partition has at most one owner at any moment, even if a removed member
+/// still considers the partition its own.
 ///
-/// @param sinceMs nothing before is known; [#NEVER] when nothing is kept of this group
-/// @param ended holds that are over, in the order of their ends, at most [#HOLDS_MAX]
-/// @param open one for each partition that the group reads, by partition
-/// @param states oldest first, the last one is current; at most [#STATES_MAX]
+/// @param sinceMs when the history begins; [#NEVER] if no history of this group is kept
+/// @param ended the ended holds, in the order of their ends, at most [#HOLDS_MAX]
+/// @param open the current hold of each partition that the group reads, sorted by partition
+/// @param states oldest first, the last state is current; at most [#STATES_MAX]
 /// @param rebalances oldest first, at most [#REBALANCES_MAX]
 /// @param members in the order in which they joined, at most [#MEMBERS_MAX]
-/// @param unownedMs milliseconds that partitions were without an owner, summed over partitions and
-///   over all that has ended since `sinceMs`; the open ones are in [#unownedMs(long)]
-/// @param lags how far behind the group was, by partition, at most [#LAG_PARTITIONS_MAX]
+/// @param unownedMs the total length of the unowned holds that have ended since `sinceMs`, over all
+///   partitions; [#unownedMs(long)] adds the open holds
+/// @param lags the lag samples of each partition, for at most [#LAG_PARTITIONS_MAX] partitions
 public record GroupHistory(
         long sinceMs,
         List<Hold> ended,
@@ -37,22 +37,24 @@ public record GroupHistory(
     public static final int STATES_MAX = 256;
     public static final int REBALANCES_MAX = 64;
 
-    /// How many members are kept, including former ones. Those that left first are dropped first.
+    /// The maximum number of kept members, including former members. Former members are dropped
+    /// first.
     public static final int MEMBERS_MAX = 128;
 
-    /// How many groups have a history. The groups with the oldest last event lose theirs.
+    /// The maximum number of groups with a history. The group that has been inactive longest loses
+    /// its history.
     public static final int GROUPS_MAX = 64;
 
     /// How many partitions of a group are tracked; more are left out.
     public static final int PARTITIONS_MAX = 1_024;
 
-    /// Partitions of a group whose lag is sampled; more are left out.
+    /// The maximum number of a group's partitions whose lag is sampled.
     public static final int LAG_PARTITIONS_MAX = 128;
 
     /// Time between two samples of a partition's lag.
     public static final long LAG_SAMPLE_MS = 1_000;
 
-    /// Samples kept of a partition: the last minute.
+    /// The maximum number of lag samples per partition, which covers the last minute.
     public static final int LAG_SAMPLES_MAX = 60;
 
     public static final long NEVER = -1;
@@ -93,7 +95,7 @@ public record GroupHistory(
             return toMs == OPEN;
         }
 
-        /// Its end, or now.
+        /// The end of the hold, or `nowMs` while it is open.
         public long until(long nowMs) {
             return isOpen() ? Math.max(fromMs, nowMs) : toMs;
         }
@@ -103,22 +105,22 @@ public record GroupHistory(
         }
     }
 
-    /// @param generation or group epoch
+    /// @param generation the generation, or the group epoch in the consumer protocol
     public record StateSpan(GroupState state, int generation, long fromMs) {}
 
     /// A rebalance lasts from the moment when members must rejoin, or an epoch begins, until the
-    /// group is stable. It also counts what led to it since the previous rebalance.
+    /// group is stable. Its counters also include the events since the previous rebalance that led
+    /// to it.
     ///
     /// @param generation the resulting generation, or group epoch
     /// @param toMs [Hold#OPEN] while it goes on
     /// @param lost how often a member lost a partition
-    /// @param unownedMs milliseconds without an owner, summed over the partitions, of the holds
-    ///   that have ended
+    /// @param unownedMs the total length of the unowned holds that have ended, over all partitions
     /// @param unownedMost the most partitions that were without an owner at a time
-    /// @param joinGroups JoinGroup requests, as the coordinator counts them; so are the next two
+    /// @param joinGroups JoinGroup requests. All three request counts are taken at the coordinator
     /// @param syncGroups SyncGroup requests
-    /// @param heartbeats ConsumerGroupHeartbeat requests since it began; those between rebalances
-    ///   do not count
+    /// @param heartbeats ConsumerGroupHeartbeat requests since it began; heartbeats between
+    ///   rebalances do not count
     public record Rebalance(
             int generation,
             long fromMs,
@@ -133,7 +135,8 @@ public record GroupHistory(
             return toMs == Hold.OPEN;
         }
 
-        /// Adds what arrived after its end. Members learn the result later than their coordinator.
+        /// A copy that adds SyncGroup requests and unowned time from after the rebalance's end.
+        /// Members learn the result later than their coordinator.
         public Rebalance andLate(int syncs, long moreUnownedMs) {
             return new Rebalance(
                     generation,
@@ -182,7 +185,8 @@ public record GroupHistory(
         return unownedMs + openUnownedMs(nowMs);
     }
 
-    /// As [#unownedMs(long)], for one rebalance. Open holds belong to the current rebalance.
+    /// The unowned time of one rebalance in milliseconds, summed over the partitions. Open holds
+    /// belong to the current rebalance.
     public long unownedMs(Rebalance rebalance, long nowMs) {
         return rebalance.unownedMs() + (rebalance.isOpen() ? openUnownedMs(nowMs) : 0);
     }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The protocol, state and generation of a group, without its members.
 ///
-/// @param generation or group epoch
+/// @param generation the generation, or the group epoch in the consumer protocol
 public record GroupStep(GroupProtocol protocol, GroupState state, int generation) {
     public static GroupStep of(Event.GroupChanged event) {
         return new GroupStep(GroupProtocol.of(event), GroupState.of(event), event.generation());

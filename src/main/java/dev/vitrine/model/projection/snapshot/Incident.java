@@ -1,14 +1,15 @@
 package dev.vitrine.model.projection.snapshot;
 
-/// Something that was wrong in the cluster for a while.
+/// A problem in the cluster that lasts for a period of time.
 ///
-/// @param about the group; the cluster where it is about brokers or partitions
+/// @param about the group; the cluster for an incident of brokers or partitions
 /// @param fromMs when it began
-/// @param toMs when it was over; [#LASTS] until then
+/// @param toMs when it ended; [#LASTS] until then
 /// @param count its latest size, in brokers, partitions, rebalances or records
-/// @param withinMs the time in which the rebalances of a loop came, or in which a lag has grown
-/// @param written for a lag: the offsets that were written in that time
-/// @param committed for a lag: how far the commits moved in that time
+/// @param withinMs the period in which the rebalances of a loop occurred, or in which a lag has
+///   grown
+/// @param written for a lag: the number of offsets written in that period
+/// @param committed for a lag: how far the committed offsets advanced in that period
 public record Incident(
         Kind kind,
         Subject about,

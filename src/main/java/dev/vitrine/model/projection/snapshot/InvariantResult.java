@@ -4,17 +4,18 @@ import dev.vitrine.support.text.Message;
 
 import java.util.List;
 
-/// What must hold of the cluster at every moment, and whether it does.
+/// The state of one invariant: a condition that must hold in the cluster at every moment.
 ///
 /// @param id short and unique
-/// @param title the same as in the simulator, if that has the invariant
-/// @param says what it means, in a sentence
+/// @param title the simulator's title, if the simulator has this invariant too
+/// @param says a sentence that explains the invariant
 /// @param checked how often it was checked
-/// @param sinceMs since when it holds: when it was first checked, or last violated; -1 before
+/// @param sinceMs the time of the first check or the last violation; -1 before the first check
 /// @param violations how often it was violated
-/// @param newest violations, oldest first, at most [SnapshotLimits#VIOLATIONS_MAX]
-/// @param exempted how many subjects are not checked, because Kafka does not guarantee it for them
-/// @param exempt the newest of those, oldest first, at most [SnapshotLimits#EXEMPT_MAX]
+/// @param newest the newest violations, oldest first, at most [SnapshotLimits#VIOLATIONS_MAX]
+/// @param exempted how many subjects are not checked, because Kafka does not guarantee the
+///   invariant for them
+/// @param exempt the newest exempt subjects, oldest first, at most [SnapshotLimits#EXEMPT_MAX]
 public record InvariantResult(
         String id,
         Message title,
@@ -25,7 +26,7 @@ public record InvariantResult(
         List<Violation> newest,
         long exempted,
         List<Exempt> exempt) {
-    /// @param message who, which record or offset, and what was expected
+    /// @param message names the node or client, the record or offset, and the expected value
     public record Violation(long atMs, Message message, Subject about) {
         /// The message in English.
         public String text() {
@@ -33,7 +34,7 @@ public record InvariantResult(
         }
     }
 
-    /// @param message what is not checked, and why
+    /// @param message names the unchecked subject and the reason
     public record Exempt(long sinceMs, Message message, Subject about) {
         /// The message in English.
         public String text() {

@@ -9,7 +9,8 @@ import java.util.List;
 ///
 /// @param lastRun only known for a cluster that was continued
 public record LastAction(Event.ActionEnded ended, Baseline before, Event.LastRun lastRun) {
-    /// Parts of a snapshot. A whole one would keep the snapshots of all earlier actions in memory.
+    /// The parts of the snapshot from before the action. A whole snapshot would keep the snapshots
+    /// of all earlier actions in memory.
     public record Baseline(
             long atMs,
             List<Snapshot.TopicView> topics,

@@ -10,7 +10,8 @@ public final class NumberedName {
 
     private NumberedName() {}
 
-    /// How faults name the client with a name. They go by client id, and so hit all that have it.
+    /// The link end that faults use for the named client. Faults select by client id, so they
+    /// affect all clients with that id.
     public static LinkEnd endOf(String name) {
         return LinkEnd.ofClient(clientIdOf(name));
     }

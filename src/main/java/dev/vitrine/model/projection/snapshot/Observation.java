@@ -8,10 +8,12 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The last poll of a cluster that is watched from outside, and the age of what it lacks.
+/// The last poll of a cluster that is watched from outside, and the age of the data that this poll
+/// could not refresh.
 ///
 /// @param metadataAtMs when leaders and ISRs were last seen
-/// @param silentGroups for each group without an answer, when it last had one
+/// @param silentGroups for each group that the poll got no response for, the time of the last
+///   response
 public record Observation(
         Event.ClusterObserved poll,
         long firstAtMs,

@@ -1,6 +1,7 @@
 package dev.vitrine.model.projection.snapshot;
 
-/// Kafka's topic of groups and their offsets. The leader of a group's partition coordinates it.
+/// Kafka's internal topic that stores groups and their offsets. The leader of a group's partition
+/// is the group's coordinator.
 public final class OffsetsTopic {
     public static final String NAME = "__consumer_offsets";
 

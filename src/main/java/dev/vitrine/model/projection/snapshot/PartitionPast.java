@@ -12,16 +12,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// How the replicas of a partition came to their present state.
+/// The history that explains the current state of a partition's replicas.
 ///
 /// @param hasUncleanLeader whether the leader was neither in sync nor eligible at its election
-/// @param caughtUp by node: what a follower copied when it was last out of sync
+/// @param caughtUp by node, the offsets that a follower copied when it was last out of sync
 /// @param wiped the nodes whose disk was ever wiped
 /// @param formerLeader null unless the last election replaced a leader that was stopping or down
 /// @param election null while the partition has its first leader epoch
-/// @param writes the newest ones, oldest first, at most [SnapshotLimits#WRITES_MAX]
-/// @param selfLeaders the running brokers that have taken the role of the leader, and not given it
-///   up
+/// @param writes the newest writes, oldest first, at most [SnapshotLimits#WRITES_MAX]
+/// @param selfLeaders the running brokers that have taken the leader role and not given it up
 public record PartitionPast(
         boolean hasUncleanLeader,
         Map<Integer, Range> caughtUp,
@@ -36,9 +35,10 @@ public record PartitionPast(
     /// @param hasHandedOver whether it still ran when the next leader was elected
     public record FormerLeader(int node, boolean hasHandedOver) {}
 
-    /// What the newest leader epoch replaced. A time without a leader does not count.
+    /// The leader and epoch that the newest leader epoch replaced. A period without a leader is
+    /// skipped.
     ///
-    /// @param before the leader; -1 for none
+    /// @param before the previous leader; -1 for none
     public record Election(int before, int epochBefore, long atMs) {}
 
     /// Consecutive records that a leader appended for one client.

@@ -7,10 +7,11 @@ import java.util.List;
 
 /// The metadata quorum at one moment.
 ///
-/// @param leader who was elected last, -1 while none is known to lead
+/// @param leader the most recently elected leader; -1 while no leader is known
 /// @param members the voters by id, then the observers
-/// @param ballots votes as they were cast, oldest first, at most [SnapshotLimits#BALLOTS_MAX]
-/// @param records what was committed, oldest first, at most [SnapshotLimits#METADATA_RECORDS_MAX]
+/// @param ballots the cast votes, oldest first, at most [SnapshotLimits#BALLOTS_MAX]
+/// @param records the committed records, oldest first, at most
+///   [SnapshotLimits#METADATA_RECORDS_MAX]
 public record QuorumStatus(
         int leader, List<Member> members, List<Ballot> ballots, List<Record> records) {
     public static final QuorumStatus EMPTY = new QuorumStatus(-1, List.of(), List.of(), List.of());
@@ -20,10 +21,11 @@ public record QuorumStatus(
     /// @param up whether its process runs
     /// @param role its last role
     /// @param why its reason for that role
-    /// @param logEndOffset as it reported it, [#UNKNOWN] before
-    /// @param highWatermark as far as it knows the log to be committed
-    /// @param appliedOffset the last record that it applied, [#UNKNOWN] before the first
-    /// @param leaderKnows its log end offset as the leader knows it, [#UNKNOWN] before its first
+    /// @param logEndOffset as the node reported it; [#UNKNOWN] before its first report
+    /// @param highWatermark the high watermark as this node knows it
+    /// @param appliedOffset the offset of the last record that it applied; [#UNKNOWN] before the
+    ///   first
+    /// @param leaderKnows its log end offset as the leader knows it; [#UNKNOWN] before its first
     ///   fetch from this leader
     public record Member(
             int node,
@@ -37,13 +39,12 @@ public record QuorumStatus(
             long appliedOffset,
             long leaderKnows) {}
 
-    /// @param preVote whether it is a pre-vote
     public record Ballot(
             long atMs, int epoch, int voter, int candidate, boolean preVote, boolean granted) {}
 
     /// A committed record, as reported by the first node that applied it.
     ///
-    /// @param about what it changed
+    /// @param about the subject that the record changed
     @SuppressWarnings("AvoidCommonTypeNames") // Kafka's term. Others write QuorumStatus.Record.
     public record Record(
             long offset, int epoch, long atMs, String type, String text, Subject about) {}

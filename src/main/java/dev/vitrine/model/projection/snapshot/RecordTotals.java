@@ -6,36 +6,37 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What has happened to records since the first event.
+/// Counts records by their fate since the first event: acknowledged, failed, lost, skipped, read
+/// twice and so on.
 public record RecordTotals(Map<Key, Total> all) {
     public static final RecordTotals NONE = new RecordTotals(Map.of());
 
-    /// After this time without an answer, a record is stuck. A failover with classroom timings is
-    /// shorter.
+    /// A record without a response for this long is stuck. A failover with classroom timings takes
+    /// less time.
     public static final long STUCK_MS = 3_000;
 
-    /// A group that keeps up has fewer records to read.
+    /// The minimum number of unread records at which a group counts as behind.
     public static final long BEHIND_MIN = 5;
 
-    /// A harm counts for so long after its last record.
+    /// How long a harm stays recent after its last affected record.
     public static final long RECENT_MS = 30_000;
 
     public enum Kind {
-        /// Of a producer of the app, like the next four.
+        /// This kind and the next four are counted per producer of the app.
         ACKNOWLEDGED,
         FAILED,
         LOST,
         ABORTED,
-        /// They were stuck, and were then acknowledged.
+        /// Records that were stuck, and were then acknowledged.
         STORED_LATE,
-        /// Of any producer: it sent them again, and a leader stored them again.
+        /// Records that any producer sent again, and that a leader stored again.
         STORED_AGAIN,
-        /// Of a group, like all below.
+        /// This kind and all following kinds are counted per group.
         DELETED_UNREAD,
         SKIPPED,
         READ_ABORTED,
         READ_TWICE,
-        /// They had waited for long, and were then read.
+        /// Records that had waited for a long time, and were then read.
         READ_LATE;
 
         /// Whether it counts records whose trouble has ended well.
@@ -44,10 +45,11 @@ public record RecordTotals(Map<Key, Total> all) {
         }
     }
 
-    /// How records came to harm. [Total#by] has the name that a comment mentions.
+    /// How records came to harm. [Total#by] names the error or the consumer that a constant's
+    /// comment mentions.
     public enum Way {
         UNKNOWN,
-        /// A broker answered with this error.
+        /// A broker refused the records with an error.
         REFUSED,
         /// No acknowledgement came before a time-out, or before the producer ended.
         UNANSWERED,
@@ -56,15 +58,15 @@ public record RecordTotals(Map<Key, Total> all) {
         DELETED_ON_REQUEST,
         /// The group's offsets were reset.
         RESET,
-        /// This consumer committed them before it processed them, and then ended.
+        /// The consumer committed the records before it processed them, and then ended.
         COMMITTED_FIRST,
-        /// This consumer processed them, and lost its partition before it committed them.
+        /// The consumer processed the records, and lost its partition before it committed them.
         NOT_COMMITTED,
-        /// This consumer processed them, and crashed before it committed them.
+        /// The consumer processed the records, and crashed before it committed them.
         CRASHED,
-        /// This consumer processed them, and it never commits.
+        /// The consumer processed the records, but never commits.
         NEVER_COMMITS,
-        /// The log has them twice.
+        /// The log contains the records twice.
         STORED_TWICE
     }
 
@@ -72,9 +74,9 @@ public record RecordTotals(Map<Key, Total> all) {
     /// @param topic empty if the total is that of all topics
     public record Key(Kind kind, String name, String topic) {}
 
-    /// @param atMs when it last changed
-    /// @param latest how many of them came lately, all in the same way
-    /// @param parts the latest ones by their causes, in the order in which these began to do harm
+    /// @param atMs when the total last changed
+    /// @param latest how many of the records were added recently, all with the same `way`
+    /// @param parts the recent records by cause, in the order in which the causes began to do harm
     public record Total(
             long records, long atMs, long latest, Way way, String by, List<Part> parts) {
         public Total withCounts(long all, long ofLately) {
@@ -87,7 +89,7 @@ public record RecordTotals(Map<Key, Total> all) {
     /// @param cause as it was at that time; null if only the [Way] is known
     public record Part(@Nullable Cause cause, long records, long atMs) {}
 
-    /// Of all producers or groups.
+    /// The number of records of this kind, over all producers or groups.
     public long of(Kind kind) {
         return all.entrySet().stream()
                 .filter(each -> each.getKey().kind == kind)
@@ -95,7 +97,7 @@ public record RecordTotals(Map<Key, Total> all) {
                 .sum();
     }
 
-    /// In all topics.
+    /// The number of records of this kind for one producer or group, over all topics.
     public long of(Kind kind, String name) {
         return all.entrySet().stream()
                 .filter(each -> each.getKey().kind == kind && each.getKey().name.equals(name))
@@ -103,7 +105,7 @@ public record RecordTotals(Map<Key, Total> all) {
                 .sum();
     }
 
-    /// What was added to earlier totals.
+    /// The increase since the earlier totals. Totals that have not grown are left out.
     public RecordTotals since(RecordTotals before) {
         Map<Key, Total> grown = new LinkedHashMap<>();
         all.forEach((key, total) -> {

@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 
-/// Who has logged in, what is allowed, and who is refused.
+/// The state of authentication and authorization: the ACLs, the logged-in users and the denied
+/// clients.
 ///
 /// @param acls oldest first, at most [#ACLS_MAX]
 /// @param users the user of each client that has logged in
-/// @param denials by client: its last refusal, as long as the reason lasts
+/// @param denials each client's last denial, as long as the reason lasts
 /// @param justRemoved the ACL that the newest change removed; otherwise null
 public record Rights(
         List<AclRule> acls,

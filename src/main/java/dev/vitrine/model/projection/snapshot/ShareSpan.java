@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// Consecutive records of a partition that have the same state in a share group.
 ///
 /// @param to exclusive
-/// @param deliveries how often each was delivered
-/// @param change what happened to them last; null after a change of the leader
+/// @param deliveries how often each record was delivered
+/// @param change their last state change; null after a change of the leader
 /// @param memberId the member that holds them, or held them last; empty if that is not known
 /// @param client the name of that member's client
 /// @param lockedUntilMs when their lock expires; -1 without a lock
@@ -63,7 +63,7 @@ public record ShareSpan(
         return to - from;
     }
 
-    /// `4`, `4–7`
+    /// Formats the offsets as `4` or `4–7`.
     public String offsets() {
         return size() == 1 ? Long.toString(from) : from + "–" + (to - 1);
     }
@@ -73,7 +73,8 @@ public record ShareSpan(
                 first, end, state, deliveries, change, memberId, client, lockedUntilMs);
     }
 
-    /// Only the leader knew the lock, so the delivery does not count either.
+    /// The span after its leader is gone. Only the leader knew the lock, so locked records are
+    /// available again and their last delivery does not count.
     public ShareSpan withoutLeader() {
         return isLocked()
                 ? new ShareSpan(from, to, DeliveryState.AVAILABLE, deliveries - 1, null, "", "", -1)

@@ -6,12 +6,15 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// How far a share group is in one partition.
+/// The progress of a share group in one partition.
 ///
-/// @param startOffset the group is done with all records before it; -1 before its first fetch
-/// @param spans by offset: the delivered records from the start offset on, and some before it
+/// @param startOffset the group is done with all records before it; -1 before the group's first
+///   fetch
+/// @param spans sorted by offset: the delivered records from the start offset on, and some before
+///   it
 public record SharedPartition(TopicPartition id, long startOffset, List<ShareSpan> spans) {
-    /// Null for a record that was never delivered, or long ago.
+    /// The span that contains the offset; null if the record was never delivered, or its span is no
+    /// longer kept.
     public @Nullable ShareSpan at(long offset) {
         for (ShareSpan span : spans) {
             if (offset < span.to()) {

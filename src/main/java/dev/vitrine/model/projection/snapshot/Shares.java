@@ -5,7 +5,8 @@ import dev.vitrine.engine.event.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a share group has in place of owners and committed offsets. Empty for other groups.
+/// The delivery state of a share group, which replaces partition owners and committed offsets.
+/// Empty for other groups.
 ///
 /// @param paused the clients of the app that do not poll
 public record Shares(List<SharedPartition> partitions, List<String> paused) {
@@ -16,7 +17,7 @@ public record Shares(List<SharedPartition> partitions, List<String> paused) {
                 .orElseGet(() -> new SharedPartition(id, -1, List.of()));
     }
 
-    /// The partitions in which a member holds records, with only these.
+    /// The partitions in which a member holds locks, each with only that member's locked spans.
     public List<SharedPartition> heldBy(String memberId) {
         List<SharedPartition> held = new ArrayList<>();
         for (SharedPartition each : partitions) {

@@ -4,9 +4,9 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 
 import java.util.Map;
 
-/// Reads the values that a consumer reported when it started.
+/// Typed access to the settings that a consumer reported when it started.
 ///
-/// @param settings as its card shows them
+/// @param settings the names and values as the consumer's card shows them
 public record ShownConsumer(Map<String, String> settings) {
     public static final String IN_TRANSACTIONS = "in transactions";
     public static final String PROCESSING = "processing";
@@ -29,12 +29,12 @@ public record ShownConsumer(Map<String, String> settings) {
         return settings.getOrDefault(RESET, "earliest");
     }
 
-    /// Whether it needs time for each record.
+    /// Whether the consumer has a processing time per record.
     public boolean takesTime() {
         return settings.containsKey(PROCESSING);
     }
 
-    /// The time that it needs for each record.
+    /// The processing time per record; 0 if none is set.
     public long processingMs() {
         String digits = settings.getOrDefault(PROCESSING, "").replace(" ms", "");
         return digits.matches("\\d{1,18}") ? Long.parseLong(digits) : 0;

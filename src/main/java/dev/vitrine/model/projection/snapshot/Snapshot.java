@@ -21,21 +21,23 @@ import java.util.stream.Stream;
 /// The cluster at one moment, computed from its events. Immutable; unchanged parts are shared with
 /// the previous snapshot.
 ///
-/// @param atMs the engine's time of the newest event in it
+/// @param atMs the engine time of the newest event in the snapshot
 /// @param nodes by id
-/// @param topics by name, internal ones included
+/// @param topics by name, internal topics included
 /// @param missingTopics why an internal topic cannot be created, by the topic's name
 /// @param clients in the order of their arrival
 /// @param clientMetadata the cached metadata of the app's clients, by client
-/// @param topicUses which client writes and reads which topics, in the order of their arrival
+/// @param topicUses which client writes and reads which topics, in the order of the clients'
+///   arrival
 /// @param groups by name
 /// @param transactions by transactional id, at most [SnapshotLimits#TRANSACTIONAL_IDS_MAX]
 /// @param messages requests of clients, newest last, at most [SnapshotLimits#MESSAGES_MAX]
-/// @param nodeMessages requests between nodes, newest last, as many
-/// @param activity what happened, in words, newest last, at most [SnapshotLimits#ACTIVITY_MAX]
+/// @param nodeMessages requests between nodes, newest last, with the same limit
+/// @param activity the lines of the activity list, newest last, at most
+///   [SnapshotLimits#ACTIVITY_MAX]
 /// @param sampled whether requests of the last second are missing from `messages`
-/// @param timeline what the space-time timeline also shows
-/// @param traffic the pace of time, and which frames wait
+/// @param timeline further data for the space-time timeline
+/// @param traffic the speed of the cluster's time, and the waiting frames
 /// @param diagnostics the quorum, causes, checks and metrics
 public record Snapshot(
         long atMs,
@@ -81,8 +83,8 @@ public record Snapshot(
 
     /// The active controller.
     ///
-    /// @param node [#NOBODY] while the quorum elects one
-    /// @param epoch of the last one known
+    /// @param node [#NOBODY] while the quorum elects a controller
+    /// @param epoch the epoch of the last known controller
     public record Controller(int node, int epoch) {
         public static final int NOBODY = -1;
 
@@ -91,14 +93,14 @@ public record Snapshot(
         }
     }
 
-    /// A process, running or not.
+    /// A node, whether or not its process runs.
     ///
     /// @param sinceMs when it entered this state
     /// @param advertisedPort the port that clients get; usually `brokerPort`
     /// @param fenced whether the controller keeps it from leading
-    /// @param epoch of its quorum role
+    /// @param epoch the epoch of its quorum role
     /// @param detail why it ended, empty otherwise
-    /// @param faults of its disk and clock
+    /// @param faults the faults of its disk and clock
     public record NodeView(
             int id,
             NodeState state,
@@ -119,7 +121,8 @@ public record Snapshot(
             return state.isUp();
         }
 
-        /// After its registration, which gives the cluster its address.
+        /// A copy for a broker that has just registered: it is fenced, and advertises the given
+        /// port.
         public NodeView registered(int port) {
             return new NodeView(
                     id,
@@ -138,7 +141,7 @@ public record Snapshot(
                     faults);
         }
 
-        /// Whether it advertises its own address.
+        /// Whether the node advertises the port that it listens on.
         public boolean isAdvertised() {
             return advertisedPort == brokerPort;
         }
@@ -218,7 +221,7 @@ public record Snapshot(
 
     public enum NodeState {
         RUNNING,
-        /// Its process runs, and does nothing.
+        /// The process exists, but is suspended.
         PAUSED,
         STOPPING,
         STOPPED,
@@ -229,16 +232,16 @@ public record Snapshot(
         /// A watched broker does not answer. It may still run.
         UNREACHABLE;
 
-        /// Whether the process is there.
+        /// Whether the process exists: it is running, paused or stopping.
         public boolean isUp() {
             return this == RUNNING || this == PAUSED || this == STOPPING;
         }
     }
 
-    /// @param ordinal 0 for the first topic that was ever created here, then counting; it fixes the
-    ///   topic's place and colour when others are created or deleted. -1 for internal topics
-    /// @param internal whether it is one of Kafka's own, as `__consumer_offsets`
-    /// @param isFedFromOutside whether a client from outside ever produced to it
+    /// @param ordinal the creation order, from 0. It keeps the topic's position and colour stable
+    ///   when other topics are created or deleted. -1 for internal topics
+    /// @param internal whether it is one of Kafka's own topics, such as `__consumer_offsets`
+    /// @param isFedFromOutside whether an outside client ever produced to it
     /// @param partitions by number
     public record TopicView(
             String name,
@@ -252,17 +255,18 @@ public record Snapshot(
                 Pattern.compile(
                         ".*-(changelog|repartition)|_schemas|_confluent.*|(.*[-_.])?connect([-_.].*)?[-_.](offsets?|configs?|status(es)?)");
 
-        /// The user's topics by their age, and then those of programs.
+        /// Sorts the user's topics first, oldest first, and then the state topics of programs.
         public static final Comparator<TopicView> USERS_FIRST =
                 Comparator.comparing(TopicView::isOfProgram).thenComparingInt(TopicView::ordinal);
 
-        /// Whether Kafka Connect, Kafka Streams or a schema registry keeps its own state in it.
-        /// Only its usual name tells.
+        /// Whether Kafka Connect, Kafka Streams or a schema registry keeps its own state in this
+        /// topic. This is guessed from the topic's name.
         public boolean isOfProgram() {
             return OF_PROGRAM.matcher(name).matches();
         }
 
-        /// A setting such as `retention.ms`; 0 if the topic does not set it, or sets no limit.
+        /// The value of a numeric setting such as `retention.ms`; 0 if the topic does not set it,
+        /// or sets no limit.
         public long limit(String setting) {
             String text = configs.getOrDefault(setting, "").strip();
             return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
@@ -275,19 +279,20 @@ public record Snapshot(
     }
 
     /// @param replicas broker ids, the preferred leader first
-    /// @param adding those among them that a reassignment adds (KIP-455)
-    /// @param removing those among them that it removes when the others are in sync
-    /// @param proposedIsr what the leader asked the controller for, which has not decided; empty
-    ///   when it asks for nothing
-    /// @param elr brokers that are not in sync and yet have all that is committed, so that they may
-    ///   lead when nobody is in sync (KIP-966)
+    /// @param adding the replicas that a reassignment adds (KIP-455)
+    /// @param removing the replicas that the reassignment removes when the others are in sync
+    /// @param proposedIsr the ISR that the leader has proposed and the controller has not decided
+    ///   on; empty if there is no proposal
+    /// @param elr the eligible leader replicas. They are not in sync but have all committed
+    ///   records, so they may lead when no replica is in sync (KIP-966)
     /// @param leader -1 when it has none
     /// @param logs one for each replica that was ever reported, by node
     /// @param lost offsets of records that were acknowledged and are gone
     /// @param recordsPerSecond appended by leaders, in the second before the last append
     /// @param batches appended by leaders since the first event
-    /// @param suppressedBatches batches that came again since then, and were not stored twice
-    /// @param appendedRecords in the appended batches, with the markers of transactions
+    /// @param suppressedBatches duplicate batches since the first event, which were not stored
+    ///   twice
+    /// @param appendedRecords in the appended batches, including transaction markers
     /// @param appendedBytes of the appended batches, as they are stored
     public record PartitionView(
             TopicPartition id,
@@ -313,12 +318,14 @@ public record Snapshot(
             return replicas.isEmpty() ? -1 : replicas.getFirst();
         }
 
-        /// The replicas that a reassignment adds are not missing (KIP-352).
+        /// Whether the ISR lacks a replica. Replicas that a reassignment is adding do not count as
+        /// missing (KIP-352).
         public boolean isUnderReplicated() {
             return isr.size() < replicas.size() - adding.size();
         }
 
-        /// Whether there are committed offsets from one on, and all are markers of transactions.
+        /// Whether the offset is below the high watermark, and only transaction markers lie from
+        /// there up to the high watermark.
         public boolean hasOnlyMarkersFrom(long offset) {
             ReplicaView log = log(leader);
             return log != null
@@ -374,19 +381,19 @@ public record Snapshot(
         }
     }
 
-    /// One replica of a partition, as its node reported it. It does not change after the node's
-    /// end.
+    /// One replica of a partition, as its node reported it. It does not change after the node has
+    /// ended.
     ///
     /// @param logEndOffset one past the last record
     /// @param epochs where each leader epoch starts, oldest first
     /// @param ghosts truncated records, oldest first, at most [SnapshotLimits#GHOSTS_MAX]
     /// @param lost the part of this log that was acknowledged and that the leader does not hold
-    /// @param compactedTo below this offset only the last record of each key is left; 0 where
-    ///   nothing was compacted since the first event
-    /// @param transactions the open ones, and the newest [SnapshotLimits#LOG_TRANSACTIONS_MAX] that
-    ///   have ended, by their first offsets
-    /// @param segments where the newest segments begin, the active one last; empty if the log does
-    ///   not report them
+    /// @param compactedTo below this offset only the last record of each key is left; 0 if nothing
+    ///   was compacted since the first event
+    /// @param transactions the open transactions and the newest
+    ///   [SnapshotLimits#LOG_TRANSACTIONS_MAX] ended transactions, sorted by first offset
+    /// @param segments the base offsets of the newest segments, the active segment last; empty if
+    ///   the log does not report them
     public record ReplicaView(
             TopicPartition id,
             int node,
@@ -416,7 +423,7 @@ public record Snapshot(
             return transactions.stream().filter(each -> each.markerOffset() >= offset).count();
         }
 
-        /// The offset of the next record, from an offset on.
+        /// The first offset at or after `offset` that is not a transaction marker.
         public long afterMarkers(long offset) {
             long next = offset;
             while (isMarker(next)) {
@@ -442,7 +449,8 @@ public record Snapshot(
             return epochOf(epochs, offset);
         }
 
-        /// This log at an earlier moment, when it and its high watermark ended there.
+        /// This log at an earlier moment, when its log end offset was `end` and its high watermark
+        /// was `high`.
         public ReplicaView upTo(long end, long high) {
             return end >= logEndOffset && high >= highWatermark
                     ? this
@@ -460,7 +468,8 @@ public record Snapshot(
                             segmentsUpTo(end));
         }
 
-        /// A segment begins with its first record, unless it is the only one.
+        /// The segments that existed when the log ended at `end`. A segment appears with its first
+        /// record, unless it is the only segment.
         private List<Long> segmentsUpTo(long end) {
             return segments.stream()
                     .filter(base -> end >= logEndOffset || base < end || base <= logStartOffset)
@@ -468,7 +477,7 @@ public record Snapshot(
         }
     }
 
-    /// The transactions of a log at an earlier moment, when it ended there.
+    /// The transactions of a log at an earlier moment, when the log ended at `end`.
     private static List<LogTransaction> before(List<LogTransaction> transactions, long end) {
         return transactions.stream()
                 .filter(each -> each.firstOffset() < end)
@@ -506,7 +515,7 @@ public record Snapshot(
             return false;
         }
 
-        /// How many offsets are in both.
+        /// The number of offsets that are in both ranges.
         public long shared(Range other) {
             return Math.max(0, Math.min(to, other.to) - Math.max(from, other.from));
         }
@@ -518,7 +527,7 @@ public record Snapshot(
 
     /// Records that a follower truncated.
     ///
-    /// @param lost the acknowledged ones among them
+    /// @param lost the truncated records that had been acknowledged
     /// @param epochs where each of their leader epochs started, oldest first
     public record Ghost(Range range, long atMs, List<Range> lost, List<Event.EpochStart> epochs) {
         /// The leader epoch that the record at an offset had; -1 when the log never reported it.
@@ -532,25 +541,25 @@ public record Snapshot(
     ///
     /// @param name its client id; with a number, as in `rdkafka #2`, if another client has that id.
     ///   Members, requests and causes in a snapshot have this name too
-    /// @param inApp whether the lesson started it; others come from outside
-    /// @param produces whether it sent a producer's request, or was started to
-    /// @param consumes whether it sent a consumer's request, or was started to
+    /// @param inApp whether the lesson started it; other clients come from outside
+    /// @param produces whether it sent a producer's request, or was started as a producer
+    /// @param consumes whether it sent a consumer's request, or was started as a consumer
     /// @param administers whether it sent an administrator's request
     /// @param topics the topics that an in-app client was started with, empty for others; see
     ///   [#writes] and [#reads]
     /// @param group its group, empty when it has none
-    /// @param settings what its card shows, in order
-    /// @param goneAtMs when it stopped or closed its last connection; [#HERE] while it is here
-    /// @param gone why it stopped, empty while it is here
+    /// @param settings the settings that its card shows, in order
+    /// @param goneAtMs when it stopped or closed its last connection; [#HERE] while it is present
+    /// @param gone why it stopped, empty while it is present
     /// @param exception the class of the exception that ended an in-app client, empty for none
     /// @param links one for each node it has talked to, by node
     /// @param readReplicas its preferred read replicas, for partitions that it does not read from
     ///   the leader
-    /// @param requests how many the brokers received from it, by Kafka's names of their APIs
+    /// @param requests the number of its requests that the brokers received, by Kafka's API name
     /// @param requestBytes the size of these requests
     /// @param responseBytes the size of their responses
-    /// @param errors how many responses had an error, by Kafka's names of the first error in each
-    /// @param delivery what became of a producer's newest send
+    /// @param errors how many responses had an error, by Kafka's name of the first error in each
+    /// @param delivery the progress and result of a producer's newest send
     /// @param outside null for a client of the app
     public record ClientView(
             String name,
@@ -578,7 +587,8 @@ public record Snapshot(
             @Nullable OutsideClient outside) {
         public static final long HERE = -1;
 
-        /// As its requests have it. Faults name a client by it.
+        /// The client id in its requests, without a distinguishing number. Faults select a client
+        /// by this id.
         public String clientId() {
             return outside == null ? name : outside.clientId();
         }
@@ -591,7 +601,7 @@ public record Snapshot(
             return produces ? topics : List.of();
         }
 
-        /// The topics that it reads, likewise.
+        /// The topics that it reads, whether it runs in the app or outside.
         public List<String> reads() {
             if (outside != null) {
                 return outside.reads();
@@ -599,7 +609,7 @@ public record Snapshot(
             return consumes ? topics : List.of();
         }
 
-        /// A producer's own topic, or all that a consumer reads.
+        /// A producer's first topic, or a consumer's topics joined by commas.
         public String topic() {
             return consumes || topics.isEmpty() ? String.join(", ", topics) : topics.getFirst();
         }
@@ -640,7 +650,7 @@ public record Snapshot(
                     outside);
         }
 
-        /// Whether it is a producer that wants no answer: with acks=0 nobody acknowledges anything.
+        /// Whether it is a producer with `acks=0`, which gets no acknowledgements.
         public boolean asksForNoAnswer() {
             return acks().equals("0");
         }
@@ -655,7 +665,7 @@ public record Snapshot(
             return !asksForNoAnswer() && !acks().equals("1");
         }
 
-        /// What a producer of the app sends by itself; 0 for other clients.
+        /// The configured send rate of a producer of the app; 0 for clients without a rate.
         public double recordsPerSecond() {
             String number = settings.getOrDefault("rate", "").split(" ", -1)[0];
             return number.matches("\\d+(\\.\\d+)?") ? Double.parseDouble(number) : 0;
@@ -674,10 +684,10 @@ public record Snapshot(
 
     /// The traffic between a client and a node.
     ///
-    /// @param connections open ones
-    /// @param produced the partitions it recently sent Produce for, at most
+    /// @param connections the number of open connections
+    /// @param produced the partitions in its recent Produce requests, at most
     ///   [SnapshotLimits#LINK_PARTITIONS_MAX]
-    /// @param fetched the partitions it recently sent Fetch for, as many
+    /// @param fetched the partitions in its recent Fetch requests, with the same limit
     /// @param requestsPerSecond received in the last second
     /// @param lastApi empty before the first request
     public record Link(
@@ -716,13 +726,14 @@ public record Snapshot(
             return protocol == GroupProtocol.SHARE;
         }
 
-        /// Whether its members share partitions. The workers of Kafka Connect share tasks instead,
-        /// and those of a schema registry choose a leader. The name of the assignor tells.
+        /// Whether the members are consumers, as guessed from the assignor's name. Kafka Connect
+        /// workers use a group to share tasks instead of partitions, and schema registries use a
+        /// group to choose a leader.
         public boolean hasConsumers() {
             return !Set.of("sessioned", "compatible", "default", "v0").contains(assignor);
         }
 
-        /// The groups with members, and then the empty ones, each in their order.
+        /// Sorts the groups with members before the empty groups, and otherwise keeps their order.
         public static List<GroupView> runningFirst(List<GroupView> groups) {
             return groups.stream()
                     .sorted(Comparator.comparing(each -> each.members.isEmpty()))
@@ -760,18 +771,20 @@ public record Snapshot(
     /// @param clientId the [ClientView#name] of its client
     public record MemberView(String memberId, String clientId, List<TopicPartition> assignment) {}
 
-    /// In a share group `committed` is the start offset, the lag is [SharedPartition#lag], and
-    /// nobody owns a partition.
+    /// A group's lag in one partition. In a share group, `committed` is the start offset, the lag
+    /// is [SharedPartition#lag], and no member owns a partition.
     ///
     /// @param committed the next offset the group will read, [#UNKNOWN] before its first commit
-    /// @param lag high watermark less committed, never below zero; [#UNKNOWN] without a commit
-    /// @param memberId who owns it, empty for nobody
+    /// @param lag high watermark minus committed offset, never below zero; [#UNKNOWN] without a
+    ///   commit
+    /// @param memberId the partition's owner; empty if it has none
     public record Lag(
             TopicPartition id, long committed, long highWatermark, long lag, String memberId) {
         public static final long UNKNOWN = -1;
 
-        /// The same at an earlier moment, when the group had committed less or the log was shorter.
+        /// This lag at an earlier moment, when the group had committed less or the log was shorter.
         ///
+        /// @param offset the committed offset of that moment
         /// @param end the high watermark of that moment
         public Lag at(long offset, long end) {
             return offset == committed && end == highWatermark
@@ -798,18 +811,18 @@ public record Snapshot(
 
     /// A request that a node received, and its outcome.
     ///
-    /// @param seq grows by one a request over the whole run
+    /// @param seq the request's sequence number in the whole run
     /// @param from the client's id, or `broker 2`
     /// @param fromNode [Event#OUTSIDE] for a client
-    /// @param version of the API
-    /// @param connection of the node that received it, and the request's number on it
-    /// @param subject in the node's words; may be empty
-    /// @param about the partitions that it is about and that exist
-    /// @param recordBytes of the records in the answer
+    /// @param version the API version
+    /// @param connection the connection's number at the receiving node
+    /// @param subject the node's description of the request; may be empty
+    /// @param about the existing partitions that the request names
+    /// @param recordBytes the size of the records in the response
     /// @param endedAtMs when it was answered or its connection closed; -1 while it waits
-    /// @param error Kafka's name of the first error in the answer, `NONE`, or empty without an
-    ///   answer
-    /// @param injected whether a fault chose the error
+    /// @param error Kafka's name of the first error in the response, `NONE`, or empty without a
+    ///   response
+    /// @param injected whether a fault injected the error
     public record Message(
             long seq,
             String from,
@@ -829,7 +842,7 @@ public record Snapshot(
             long endedAtMs,
             String error,
             boolean injected) {
-        /// The error as people read it.
+        /// The error's name for display.
         public dev.vitrine.support.text.Message errorName() {
             return InjectedErrors.name(error, injected);
         }
@@ -839,8 +852,9 @@ public record Snapshot(
                     || (outcome == Outcome.ANSWERED && !error.equals(Event.ResponseSent.NO_ERROR));
         }
 
-        /// Whether a broker has answered a producer with an error. That the previous transaction is
-        /// still ending is no failure.
+        /// Whether a broker has answered a Produce request with an error. `CONCURRENT_TRANSACTIONS`
+        /// counts only if it was injected, because it just means that the previous transaction is
+        /// still ending.
         public boolean failsRecords() {
             return outcome == Outcome.ANSWERED
                     && isError()
@@ -860,7 +874,7 @@ public record Snapshot(
 
     /// One line of the activity list.
     ///
-    /// @param seq grows by one a line over the whole run, so that a line keeps its identity
+    /// @param seq the line's sequence number in the whole run, which identifies it across snapshots
     public record ActivityLine(
             long seq,
             long atMs,
@@ -885,8 +899,8 @@ public record Snapshot(
     ///
     /// @param recordsAppended on leaders
     /// @param recordsPerSecond appended on leaders in the last second
-    /// @param recordsSent by the producers of the app, also by those that have ended
-    /// @param recordsRead by its consumers, likewise
+    /// @param recordsSent by the app's producers, including stopped producers
+    /// @param recordsRead by the app's consumers, including stopped consumers
     public record Counters(
             long events,
             long recordsAppended,
@@ -947,7 +961,7 @@ public record Snapshot(
         return diagnostics.obstacles().throttling();
     }
 
-    /// A request that is still among those kept.
+    /// The request with this sequence number; null if the snapshot no longer keeps it.
     public @Nullable Message message(long seq) {
         for (List<Message> kept : List.of(messages, nodeMessages)) {
             for (int i = kept.size() - 1; i >= 0; i--) {
@@ -969,7 +983,7 @@ public record Snapshot(
         return partition(id.topic(), id.partition());
     }
 
-    /// Whether a cut lies between a node and each other node.
+    /// Whether faults cut a node off from all other nodes.
     public boolean isCutOff(int node) {
         Obstacles obstacles = diagnostics.obstacles();
         return nodes.size() > 1
@@ -981,7 +995,7 @@ public record Snapshot(
                                                 LinkEnd.of(node), LinkEnd.of(other.id())));
     }
 
-    /// The nodes that a cut separates from a node, without those that are cut off from all.
+    /// The nodes whose link to this node is cut, excluding nodes that are cut off from all others.
     public List<Integer> cutPairsOf(int node) {
         return nodes.stream()
                 .map(NodeView::id)
@@ -994,7 +1008,7 @@ public record Snapshot(
                 .toList();
     }
 
-    /// Whether a node is cut off, or is one of a pair that is cut.
+    /// Whether a node is cut off from all others, or has a cut link to a node that is not.
     public boolean hasOwnCut(int node) {
         return node(node) != null && (isCutOff(node) || !cutPairsOf(node).isEmpty());
     }
@@ -1007,8 +1021,8 @@ public record Snapshot(
                 : its.current(atMs).stream().map(FetchPosition::id).toList();
     }
 
-    /// The broker that does not know that it has lost a partition, and still gets a client's
-    /// records for it; -1 for none.
+    /// The former leader that still receives a client's records for the partition, because it does
+    /// not know that it was replaced; -1 for none.
     public int formerLeaderFor(ClientView client, PartitionView partition) {
         for (Link link : client.links()) {
             if (link.node() != partition.leader()
@@ -1023,8 +1037,8 @@ public record Snapshot(
         return -1;
     }
 
-    /// Whether a running broker takes itself for the leader, although the controller has fenced it
-    /// or has chosen another one some time ago.
+    /// Whether a running broker still considers itself the leader, although the controller has
+    /// fenced it or elected another leader some time ago.
     public boolean isFormerLeader(int id, PartitionView partition) {
         NodeView node = node(id);
         PartitionPast.Election election = partition.past().election();
@@ -1048,7 +1062,8 @@ public record Snapshot(
         return group != null && !group.members().isEmpty();
     }
 
-    /// Whether the cluster is seen from outside. Then there are no clients, requests or causes.
+    /// Whether the cluster is only watched from outside. Then the snapshot has no clients, requests
+    /// or causes.
     public boolean isWatched() {
         return diagnostics.observation() != null;
     }
@@ -1059,7 +1074,7 @@ public record Snapshot(
         return seen != null && seen.isInDoubt();
     }
 
-    /// Where clients reach a broker.
+    /// The `host:port` at which clients reach a broker.
     public String addressOf(NodeView node) {
         return Stream.ofNullable(diagnostics.observation())
                         .flatMap(each -> each.poll().brokers().stream())
@@ -1097,7 +1112,7 @@ public record Snapshot(
             return null;
         }
         List<PartitionView> all = found.partitions();
-        // Its number is its index, unless earlier ones are missing.
+        // A partition's number is its list index, unless earlier partitions are missing.
         if (partition >= 0
                 && partition < all.size()
                 && all.get(partition).id().partition() == partition) {
@@ -1115,7 +1130,7 @@ public record Snapshot(
         return first(clientMetadata, metadata -> metadata.client().equals(client));
     }
 
-    /// Whether a client of the app has paused what it owns in its group.
+    /// Whether a client of the app has paused its partitions in its group.
     public boolean isPaused(ClientView client) {
         GroupView group = group(client.group());
         if (group == null) {

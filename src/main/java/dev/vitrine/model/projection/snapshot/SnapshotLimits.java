@@ -1,6 +1,6 @@
 package dev.vitrine.model.projection.snapshot;
 
-/// How much a snapshot keeps of each kind, and for how long.
+/// The size and time limits of the data in a snapshot.
 public final class SnapshotLimits {
     /// How many requests of clients are kept, and as many of nodes. If one is dropped before it is
     /// a second old, the snapshot is marked as sampled.
@@ -9,16 +9,17 @@ public final class SnapshotLimits {
     /// Runs of heartbeats and empty fetches kept; the oldest are dropped.
     public static final int BEATS_MAX = 512;
 
-    /// How long a run of them is at most.
+    /// The maximum duration of one run of heartbeats or empty fetches.
     public static final long BEAT_RUN_MS = 5_000;
 
-    /// How long such a request stays among the others before it joins a run.
+    /// How long a heartbeat or empty fetch stays in the list of requests before it is merged into a
+    /// run.
     public static final long BEAT_FRESH_MS = 1_000;
 
-    /// The time over which a node's requests are counted together.
+    /// The length of the interval in which a node's requests are counted.
     public static final long FLOW_MS = 250;
 
-    /// Counts of requests kept, of all nodes; the oldest are dropped.
+    /// Request counts per node and interval that are kept, over all nodes; the oldest are dropped.
     public static final int FLOWS_MAX = 4_000;
 
     /// Starts and ends of nodes kept; the oldest are dropped.
@@ -45,7 +46,7 @@ public final class SnapshotLimits {
     /// Clients shown; more are left out, and one activity line says so.
     public static final int CLIENTS_MAX = 200;
 
-    /// Topics named of an outside client, in each direction; more are left out.
+    /// Topics listed for an outside client, for reading and for writing each; more are left out.
     public static final int CLIENT_TOPICS_MAX = 64;
 
     /// Connections and waiting requests tracked; further links and responses are not shown.
@@ -57,13 +58,13 @@ public final class SnapshotLimits {
     /// Partitions with commits tracked in one group; more are left out.
     public static final int GROUP_PARTITIONS_MAX = 10_000;
 
-    /// Partitions named by a link, in each direction; more are left out.
+    /// Partitions listed for a link, for producing and for fetching each; more are left out.
     public static final int LINK_PARTITIONS_MAX = 64;
 
     /// How long a link keeps a partition that no request names any more.
     public static final long LINK_FRESH_MS = 5_000;
 
-    /// A producer still writes to a broker if its last request there is younger than this.
+    /// A producer counts as writing to a broker while its last request there is younger than this.
     public static final long WRITING_MS = 2_000;
 
     /// How long a client stays on the stage after it left. A crashed consumer of the app stays, so
@@ -97,10 +98,10 @@ public final class SnapshotLimits {
     /// Seconds kept of the metrics: five minutes.
     public static final int SECONDS_MAX = 300;
 
-    /// Seconds that a longer span has.
+    /// The number of seconds in one span of the long-term metrics.
     public static final int SPAN_SECONDS = 10;
 
-    /// Longer spans kept: an hour.
+    /// Spans kept of the long-term metrics: an hour.
     public static final int SPANS_MAX = 360;
 
     /// Groups whose lag is charted; more are left out.
@@ -109,7 +110,8 @@ public final class SnapshotLimits {
     /// Waiting frames that are listed one by one; more are only counted.
     public static final int PARKED_MAX = 200;
 
-    /// Quotas, and as many throttled clients and followers. The oldest are removed.
+    /// The limit for each of the lists of quotas, throttled clients and throttled followers. The
+    /// oldest entries are dropped.
     public static final int THROTTLES_MAX = 1_000;
 
     /// Clients whose id has this prefix are the app's own helpers, and are not shown.

@@ -1,6 +1,7 @@
 package dev.vitrine.model.projection.snapshot;
 
-/// Something on the stage that can be selected, inspected and described.
+/// Identifies an entity on the stage that can be selected, inspected and described, such as a node,
+/// partition or client.
 public sealed interface Subject {
     record OfNode(int node) implements Subject {}
 

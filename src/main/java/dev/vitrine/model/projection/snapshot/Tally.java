@@ -4,14 +4,14 @@ import dev.vitrine.engine.event.OffsetUse;
 
 import org.jspecify.annotations.Nullable;
 
-/// The records of one client in one partition, as the brokers have seen them. Each summary of a
-/// writer or a reader comes from its tallies.
+/// The record counts of one client in one partition, as the brokers have seen them. Each summary of
+/// a producer or consumer is computed from its tallies.
 ///
-/// @param stored the records that a leader has appended, whether or not the client got an answer
-/// @param storedAgain those among them that the log had already
-/// @param fetched the records in the answers to its fetches. Its program may have got fewer
-/// @param fetchedAgain those among them that it had fetched before
-/// @param committed the offset of its group; [#NO_COMMIT] if the group has none
+/// @param stored the records that a leader has appended, whether or not the client got a response
+/// @param storedAgain the stored records that the log already had
+/// @param fetched the records in the responses to its fetches. Its program may have received fewer
+/// @param fetchedAgain the fetched records that it had fetched before
+/// @param committed the committed offset of its group; [#NO_COMMIT] if the group has none
 /// @param reads null before its first fetch
 public record Tally(
         long stored,
@@ -28,17 +28,17 @@ public record Tally(
     /// @param next the offset after the last record that it got
     /// @param highest the offset after the furthest record that it got
     /// @param firstRecordAtMs [ClientActivity#NEVER] before it has got a record
-    /// @param repeats null until it goes back
+    /// @param repeats null until the consumer seeks back and fetches records again
     public record Reads(
             long first, long next, long highest, long firstRecordAtMs, @Nullable Repeats repeats) {}
 
-    /// The consumer went back, and got records again.
+    /// How often a consumer went back to an earlier offset, and fetched records again.
     ///
-    /// @param times how often it did that
-    /// @param offset where it last did that
-    /// @param inRow how often it went back to that offset, without another one in between
-    /// @param sinceMs the first of those times
-    /// @param atMs the last of them
+    /// @param times the total number of rewinds
+    /// @param offset the target of the last rewind
+    /// @param inRow the number of consecutive rewinds to that offset
+    /// @param sinceMs the time of the first of these consecutive rewinds
+    /// @param atMs the time of the last rewind
     public record Repeats(long times, long offset, long inRow, long sinceMs, long atMs) {}
 
     public @Nullable Repeats repeats() {
@@ -100,7 +100,7 @@ public record Tally(
                 : new Repeats(before == null ? 1 : before.times + 1, offset, 1, atMs, atMs);
     }
 
-    /// With the fetches of a consumer that has turned out to be the same one, and came later.
+    /// Adds the fetches of a later consumer that has turned out to be the same client.
     public Tally withFetchesOf(Tally later) {
         Reads both =
                 reads == null || later.reads == null

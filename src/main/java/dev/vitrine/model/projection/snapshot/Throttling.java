@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The quotas of clients, and who is slowed down. Each list has at most
+/// The client quotas, and the throttled clients and followers. Each list has at most
 /// [SnapshotLimits#THROTTLES_MAX] entries, the newest last.
 ///
-/// @param quotas those that are set
-/// @param clients one for each client, broker and kind of quota, also after the pauses have ended
-/// @param followers those that a limit for replication holds back now
+/// @param quotas the quotas that are set
+/// @param clients one entry for each throttled client, broker and kind of quota, kept after the
+///   pauses have ended
+/// @param followers the followers that a replication throttle slows down now
 public record Throttling(
         List<Event.QuotaChanged> quotas, List<Client> clients, List<Follower> followers) {
     public static final Throttling NONE = new Throttling(List.of(), List.of(), List.of());
@@ -55,7 +56,8 @@ public record Throttling(
                         .toList();
     }
 
-    /// Why a follower of a partition copies slowly: by the leader's limit, its own, or both.
+    /// The throttles that slow down an out-of-sync follower of a partition: the leader's, the
+    /// follower's own, or both.
     public List<Follower> of(Snapshot.PartitionView partition, int follower) {
         return followers.isEmpty() || partition.isr().contains(follower)
                 ? List.of()

@@ -4,8 +4,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
 
 import java.util.List;
 
-/// What the space-time timeline shows besides requests and activity lines. Each list has the newest
-/// items, oldest first.
+/// The data that the space-time timeline shows besides requests and activity lines. Each list has
+/// the newest items, oldest first.
 ///
 /// @param beats at most [SnapshotLimits#BEATS_MAX]
 /// @param flow at most [SnapshotLimits#FLOWS_MAX]

@@ -2,7 +2,8 @@ package dev.vitrine.model.projection.snapshot;
 
 import java.util.List;
 
-/// Who has asked for new topics. A topic in these lists may not exist yet.
+/// Tells topics that clients requested from topics that brokers created automatically. A topic in
+/// these lists may not exist yet.
 ///
 /// @param requested the topics that a client has asked to create, oldest first
 /// @param automatic the topics that a broker has asked to create, because a client used them

@@ -4,16 +4,17 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 
-/// The topics that a client has written to and read from. It stays when the client is no longer in
-/// [Snapshot#clients].
+/// The topics that a client has written to and read from. The entry stays when the client is no
+/// longer in [Snapshot#clients].
 ///
-/// @param id unique: its name, until the snapshot forgets it. Then another client may get the name
-/// @param client its name
-/// @param clientId as it sends it; several clients may have the same
+/// @param id a unique id. It equals the client's name until the snapshot forgets the client. Then
+///   another client may get the name
+/// @param client the client's name
+/// @param clientId the id in its requests; several clients may have the same id
 /// @param inApp whether the app started it
-/// @param group the one that it joined or committed offsets for; empty for none
-/// @param writes by name, at most [SnapshotLimits#CLIENT_TOPICS_MAX]
-/// @param reads by name, as many
+/// @param group the group that it joined or committed offsets for; empty for none
+/// @param writes sorted by name, at most [SnapshotLimits#CLIENT_TOPICS_MAX]
+/// @param reads sorted by name, with the same limit
 public record TopicUse(
         String id,
         String client,

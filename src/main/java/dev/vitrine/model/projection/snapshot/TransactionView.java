@@ -8,8 +8,8 @@ import java.util.List;
 
 /// A transactional id, as its coordinator last reported it.
 ///
-/// @param coordinator the node
-/// @param partitions those of a transaction that is not complete
+/// @param coordinator the coordinator's node id
+/// @param partitions the partitions of the incomplete transaction, if there is one
 /// @param steps its states so far, oldest first, at most [SnapshotLimits#TRANSACTION_STEPS_MAX]
 public record TransactionView(
         String transactionalId,
@@ -19,7 +19,7 @@ public record TransactionView(
         TransactionState state,
         List<TopicPartition> partitions,
         List<Step> steps) {
-    /// @param why [Reason#NONE] when the producer asked for it
+    /// @param why [Reason#NONE] if the producer requested the state change
     public record Step(
             long atMs,
             int producerEpoch,

@@ -23,12 +23,14 @@ public final class UnknownOutcome {
 
     private UnknownOutcome() {}
 
-    /// @param error by Kafka's name
+    /// Whether the outcome of a request is unknown after this error.
+    ///
+    /// @param error Kafka's name of the error
     public static boolean follows(String error) {
         return ERRORS.contains(error);
     }
 
-    /// What such an error means for a record.
+    /// The text that tells the user that a record with such an error may be stored.
     public static Message words(String error) {
         return error.equals(TIMED_OUT)
                 ? Message.of("no answer in time: it may be stored")

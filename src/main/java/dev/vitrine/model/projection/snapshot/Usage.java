@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 /// @param splitKeys at most one for each topic
 /// @param spreads by topic
 /// @param losses the sum for each client and partition
-/// @param refusals the newest of each client, while its cause lasts
-/// @param settings of the brokers, without Kafka's defaults
-/// @param completeFromMs from this moment on no request is missing. Only then does a missing
-///   request show that a client has not sent it
+/// @param refusals each client's newest refusal, while its cause lasts
+/// @param settings the brokers' settings, without Kafka's defaults
+/// @param completeFromMs the time since which no request event was missed. Only since then does the
+///   absence of a request show that a client has not sent it
 public record Usage(
         Map<String, ClientActivity> clients,
         Map<String, Vanished> vanished,
@@ -44,7 +44,7 @@ public record Usage(
                     0,
                     Accounts.NONE);
 
-    /// How long something that a client did or met stays known.
+    /// How long the activity of a client that has left, and a split key, are kept.
     public static final long KEPT_MS = 120_000;
 
     /// A member whose client has ended, or has closed its connection to the coordinator, without
@@ -52,7 +52,8 @@ public record Usage(
     ///
     /// @param heardAtMs when its session was last renewed; [ClientActivity#NEVER] if that is not
     ///   known
-    /// @param sessionTimeoutMs as it asked for it; 0 if the brokers decide that, or it is not known
+    /// @param sessionTimeoutMs the timeout that the member requested; 0 if the brokers decide it,
+    ///   or it is not known
     public record Vanished(long sinceMs, long heardAtMs, int sessionTimeoutMs) {}
 
     /// A client has written a key to a partition.
@@ -63,9 +64,9 @@ public record Usage(
     /// One key was written to two partitions.
     public record SplitKey(KeyPlace first, KeyPlace second) {}
 
-    /// Where the newest records of a topic went.
+    /// How the newest records of a topic are distributed over its partitions.
     ///
-    /// @param hotKey null unless more than half of them have one key
+    /// @param hotKey null unless more than half of the records have the same key
     public record Spread(
             int records, Map<TopicPartition, Integer> byPartition, @Nullable HotKey hotKey) {
         public double shareOf(TopicPartition id) {
@@ -73,17 +74,18 @@ public record Usage(
         }
     }
 
-    /// @param name empty unless a producer of the app has sent it. Events have only hashes of keys
+    /// @param name the key's text; empty unless a producer of the app has sent it, because brokers'
+    ///   events have only hashes of keys
     public record HotKey(TopicPartition id, String name) {}
 
-    /// Records that a leader acknowledged, and that the present leader does not have.
+    /// Records that a leader acknowledged, and that the current leader does not have.
     ///
-    /// @param records 0 while the logs lack some that the audit has not counted yet
-    /// @param acks of the requests
-    /// @param way of the newest of them
-    /// @param node the broker that `way` speaks of
+    /// @param records 0 while the logs lack records that the audit has not counted yet
+    /// @param acks the `acks` of the Produce requests
+    /// @param way how the newest of the records were lost
+    /// @param node the leader that `way` refers to
     /// @param atMs when their number last grew
-    /// @param cause the fault that kept their leader from the controller; null for none
+    /// @param cause the fault that cut their former leader off from the controller; null for none
     public record Loss(
             String client,
             boolean isInApp,
@@ -94,19 +96,19 @@ public record Usage(
             int node,
             long atMs,
             @Nullable Cause cause) {
-        /// Why the leader does not have them.
+        /// Why the current leader does not have the records.
         public enum Way {
-            /// It had them, and lost its power before it flushed them.
+            /// The leader had the records, and lost power before it flushed them.
             POWER,
-            /// The same happened to each replica.
+            /// Every replica lost power before it flushed the records.
             POWER_OF_ALL,
-            /// It had them, and its disk was wiped.
+            /// The leader had the records, and its disk was wiped.
             WIPE,
-            /// It had them, and dropped a damaged batch when it started.
+            /// The leader had the records, and dropped a damaged batch when it started.
             DAMAGE,
-            /// It was elected although it was not in sync.
+            /// The leader was elected although it was not in sync.
             UNCLEAN_ELECTION,
-            /// It had not copied them when it took over.
+            /// The leader had not replicated the records when it took over.
             NOT_COPIED
         }
     }
@@ -136,7 +138,8 @@ public record Usage(
                 .toList();
     }
 
-    /// Where the running consumers of a group last fetched a partition; -1 if none does.
+    /// The newest fetch position of a group's running consumers in a partition; -1 if none of them
+    /// reads the partition.
     public long position(String group, TopicPartition id, long nowMs) {
         return clients.values().stream()
                 .filter(each -> each.group().equals(group) && each.fetches(id, nowMs))
@@ -152,7 +155,8 @@ public record Usage(
         return activity == null ? null : activity.readings().get(id);
     }
 
-    /// Whether a consumer fetches with `read_committed` at a transaction that has not ended.
+    /// Whether a `read_committed` consumer is blocked at the last stable offset by a transaction
+    /// that has not ended.
     public boolean isHeldBack(String client, ReplicaView log) {
         ClientActivity activity = clients.get(client);
         FetchPosition reading = reading(client, log.id());
@@ -163,7 +167,7 @@ public record Usage(
                 && reading.position() >= log.lastStableOffset();
     }
 
-    /// A number among the brokers' settings.
+    /// The value of a numeric broker setting; `kafkasDefault` if it is not set or is not a number.
     public long number(String setting, long kafkasDefault) {
         try {
             return settings.containsKey(setting)

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Makes the [Cause]s of faults and of clients that have ended, and finds the root of a tree of
-/// reasons. Each [Fault] declares its words.
+/// Creates the [Cause]s of faults and of clients that have ended, and finds the root cause in a
+/// tree of reasons. Each [Fault] declares its own phrases.
 public final class Causes {
     private Causes() {}
 
@@ -55,7 +55,7 @@ public final class Causes {
         return all;
     }
 
-    /// Of a node that is down or paused.
+    /// The cause for a node that is down or paused.
     static Cause ofStalled(Snapshot now, NodeView node) {
         int id = node.id();
         if (node.state() == Snapshot.NodeState.DISK_FAILED && node.faults().diskFull()) {
@@ -87,7 +87,7 @@ public final class Causes {
                 .distinct();
     }
 
-    /// The cuts around one node are one cause.
+    /// The cause for a link fault. The cuts that isolate a node together form one cause.
     static Cause ofFault(Snapshot now, Obstacles.LinkFault link) {
         Fault.OfLinks fault = link.fault();
         List<Integer> cutOff =
@@ -109,8 +109,8 @@ public final class Causes {
                 : ofNodes(now, Kind.CUT_OFF, cutOff);
     }
 
-    /// To set a clock back stops the time of its process. So a clock that is ahead has no repair,
-    /// and only a restart ends the stop.
+    /// The cause for a disk or clock fault. Setting a clock back stops the time of its process, and
+    /// only a restart ends that stop. So a clock that is ahead gets no repair.
     static Cause ofFault(Snapshot now, Obstacles.MachineFault machine) {
         Fault.OfMachine fault = machine.fault();
         int id = fault.node();
@@ -169,7 +169,8 @@ public final class Causes {
                 sinceMs);
     }
 
-    /// A node with a full disk would end again.
+    /// The repairs for a node's state. A full disk is repaired before the restart, because the node
+    /// would otherwise fail again.
     private static Stream<Fault> repairs(Kind kind, NodeView node) {
         int id = node.id();
         return switch (kind) {
@@ -182,7 +183,8 @@ public final class Causes {
         };
     }
 
-    /// Of a client that has ended. A broker does not see how a program from outside did.
+    /// The cause for a client that has ended. A broker does not see how an outside program ended,
+    /// so such a client is just "gone".
     static Cause ofGone(Snapshot now, String name, long sinceMs) {
         ClientView client = now.client(name);
         Subject about = new Subject.OfClient(name);

@@ -48,7 +48,7 @@ final class ClientTopics {
                 .toList();
     }
 
-    /// The client's topics that do not exist.
+    /// One reason to wait for each of the client's topics that does not exist.
     static List<Wait> missing(Snapshot snapshot, NodeWaits nodes, ClientView client) {
         List<Wait> reasons = new ArrayList<>();
         for (String topic : client.topics()) {

@@ -49,7 +49,8 @@ public record ConsumerWaits(
         return State.of(text, new Subject.OfClient(name), reasons);
     }
 
-    /// A broker does not see what a program from outside does with a record.
+    /// The progress sentence of a consumer. An outside consumer's sentence counts fetched records,
+    /// because a broker does not see which records were processed.
     private static Message progress(ClientView consumer) {
         return consumer.outside() != null
                 ? Message.of(
@@ -61,7 +62,8 @@ public record ConsumerWaits(
                         consumer.consumed() == null ? 0 : consumer.consumed().consumed());
     }
 
-    /// A partition without a commit has no lag, not a lag of 0.
+    /// The progress sentence of a group. A partition without a commit has an unknown lag, not a lag
+    /// of 0.
     private Message progress(GroupView group) {
         if (!group.isLagKnown()) {
             return Message.of("The group %s has no committed offset.", group.name());
@@ -108,7 +110,7 @@ public record ConsumerWaits(
         return State.of(text, about, reasons);
     }
 
-    /// Its injected errors and its quota.
+    /// The injected errors and the quota that hold up a consumer.
     private List<Wait> atBrokers(String consumer) {
         List<Wait> reasons = new ArrayList<>(nodes.failing(consumer));
         reasons.addAll(new ThrottleWaits(snapshot).of(consumer, QuotaKey.CONSUMER_BYTE_RATE));
@@ -241,14 +243,16 @@ public record ConsumerWaits(
         return reasons;
     }
 
-    /// No request names its process. So a member with the same client id may be this program.
+    /// Whether a member has the consumer's client id. No request identifies its process, so that
+    /// member may be this program.
     private static boolean mayHaveJoinedAgain(ClientView consumer, GroupView group) {
         return group.members().stream()
                 .anyMatch(each ->
                         NumberedName.clientIdOf(each.clientId()).equals(consumer.clientId()));
     }
 
-    /// The same as [#reading], after the partitions that the group has not heard of.
+    /// The reasons of [#reading], preceded by the reasons for new partitions that the group has not
+    /// discovered.
     private List<Wait> readingIn(GroupView group, Map<TopicPartition, String> readers) {
         List<Wait> reasons = new ArrayList<>();
         groups.subscribed(group).forEach(each -> reasons.addAll(groups.ofUnknown(group, each)));
@@ -256,7 +260,8 @@ public record ConsumerWaits(
         return reasons;
     }
 
-    /// What stops the reading of some partitions. Otherwise, that all of them are read to the end.
+    /// Why the given partitions are not being read. If nothing blocks them and all are read to the
+    /// end, the reason is that there is nothing new.
     ///
     /// @param readers the client that reads each partition
     private List<Wait> reading(Map<TopicPartition, String> readers, @Nullable GroupView group) {
@@ -329,8 +334,8 @@ public record ConsumerWaits(
         return reasons;
     }
 
-    /// The next record to read; [Lag#UNKNOWN] if neither a fetch nor a commit shows it. A client
-    /// fetches ahead of its work, so a commit comes first.
+    /// The offset of the next record to read; [Lag#UNKNOWN] if neither a fetch nor a commit shows
+    /// it. A client fetches ahead of its processing, so the committed offset takes precedence.
     private long position(String reader, PartitionView partition, @Nullable GroupView group) {
         ReplicaView log = partition.log(partition.leader());
         if (log == null) {

@@ -34,7 +34,8 @@ public final class DeniedWaits {
         return Cause.of(Cause.Kind.SETTING, denial.message(), "", 0);
     }
 
-    /// Which ACL decided it; empty for a failed login.
+    /// Names the ACL that forbids the request, or says that no ACL allows it. Empty for a failed
+    /// login.
     public static List<Wait> causes(Snapshot snapshot, Denial denial) {
         if (!(denial instanceof Denial.OfRight right)) {
             return List.of();

@@ -36,7 +36,8 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
 
     private static final String METADATA_AGE = "metadata.max.age.ms";
 
-    /// A member hears of a rebalance within 5 seconds, with its next heartbeat.
+    /// After this time in a rebalance state, a member counts as late. A member learns of a
+    /// rebalance within 5 seconds, with its next heartbeat.
     private static final long LATE_MS = 8_000;
 
     public List<Wait> ofCoordinator(String group) {
@@ -103,7 +104,8 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
         return reasons;
     }
 
-    /// The states that the group went through would only repeat that it is in a rebalance.
+    /// The change that started the group's rebalance. The group's own state changes are skipped,
+    /// because they would only repeat that it is rebalancing.
     private List<Wait> startOfRebalance(Subject group) {
         List<ClusterChange> changes = snapshot.diagnostics().changes();
         return changes.reversed().stream()
@@ -118,7 +120,7 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                 .toList();
     }
 
-    /// The last change of a group's members, if one left or was removed in it.
+    /// The newest membership change of a group, if it is a departure or a removal; otherwise empty.
     List<Wait> lastDeparture(Subject group) {
         return snapshot.diagnostics().changes().reversed().stream()
                 .filter(each -> each.kind() == Kind.MEMBER && each.concerns(group))
@@ -128,8 +130,8 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                 .toList();
     }
 
-    /// Whether the subscriptions differ, and a partition that a member asked for has no reader that
-    /// wants it.
+    /// Whether the members' subscriptions differ, and a partition that this member subscribed to
+    /// has no owner that is subscribed to it.
     boolean isLeftOutBySubscriptions(GroupView group, MemberView member) {
         List<String> wanted = subscription(member);
         return group.members().stream()
@@ -147,7 +149,7 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                 .anyMatch(topics -> topics.isEmpty() || topics.contains(id.topic()));
     }
 
-    /// Empty if it is not known.
+    /// The topics that a member has subscribed to; empty if they are not known.
     private List<String> subscription(MemberView member) {
         return snapshot.usage()
                 .accounts()
@@ -155,7 +157,7 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                 .getOrDefault(member.memberId(), List.of());
     }
 
-    /// What a rebalance still needs from a member; empty for nothing.
+    /// Describes the step that a rebalance awaits from a member; empty if it awaits none.
     private Message awaited(GroupView group, MemberView member) {
         String name = member.clientId();
         if (group.state() == GroupState.PREPARING_REBALANCE) {
@@ -242,8 +244,8 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                 .toList();
     }
 
-    /// The partitions of the topics that the members want. Without members, those that the group
-    /// has committed.
+    /// The partitions of the topics that the members subscribe to. For a group without members, the
+    /// topics with committed offsets count.
     public List<PartitionView> subscribed(GroupView group) {
         Set<String> topics = new HashSet<>();
         for (MemberView member : group.members()) {
@@ -267,8 +269,8 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                 .toList();
     }
 
-    /// Why a stable group has no reader for a partition: in the classic protocol a member must
-    /// notice that it was added.
+    /// Why a stable group has no reader for a new partition. In the classic protocol, a member must
+    /// first discover the partition through a metadata request.
     List<Wait> ofUnknown(GroupView group, PartitionView partition) {
         long addedAtMs = partition.age().createdAtMs();
         if (group.protocol() != GroupProtocol.CLASSIC
@@ -311,7 +313,7 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
         return snapshot.usage().vanished().containsKey(member.memberId());
     }
 
-    /// The end of a member's client, if it is known.
+    /// The change in which a vanished member's client ended; empty if it is not known.
     private List<Wait> gone(MemberView member) {
         ClientView client = snapshot.client(member.clientId());
         return !hasVanished(member) || (client != null && client.isHere())

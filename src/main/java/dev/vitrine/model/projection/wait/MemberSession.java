@@ -25,14 +25,15 @@ public record MemberSession(Snapshot now, GroupView group, MemberView member) {
                 : "group.consumer.session.timeout.ms";
     }
 
-    /// It runs from the last heartbeat. Empty while the member is there, and if that heartbeat or
-    /// the limit is not known.
+    /// The session timeout, counted from the last heartbeat. Empty while the member is present, and
+    /// if that heartbeat or the limit is not known.
     public Optional<Timeout> timeout() {
         Usage.Vanished gone = now.usage().vanished().get(member.memberId());
         if (gone != null
                 && gone.sessionTimeoutMs() <= 0
                 && group.protocol() == GroupProtocol.CLASSIC) {
-            // The requests of an old recording do not name the limit. The app's clients did.
+            // The requests in an old recording do not have the limit, so use the app's client's
+            // report.
             return reported(now, member.clientId()).filter(MemberSession::isRunningSession);
         }
         if (gone == null || gone.heardAtMs() == ClientActivity.NEVER) {
@@ -49,13 +50,14 @@ public record MemberSession(Snapshot now, GroupView group, MemberView member) {
                                 Timeouts.Kind.MEMBER_SESSION, gone.heardAtMs(), limitMs, false));
     }
 
-    /// The session, or else a timeout that has run out or that waits for a call of `poll`.
+    /// The session timeout, or else a reported timeout that has expired or that waits for a call of
+    /// `poll`.
     public Optional<Timeout> anyTimeout() {
         return timeout()
                 .or(() -> reported(now, member.clientId()).filter(each -> !isRunningSession(each)));
     }
 
-    /// The timeout for which a client is no member any more.
+    /// The expired timeout that removed a client from its group, if there is one.
     public static Optional<Timeout> expired(Snapshot now, String client) {
         return reported(now, client).filter(Timeout::hasRunOut);
     }

@@ -8,14 +8,14 @@ import dev.vitrine.support.text.Message;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Several things as a part of a sentence.
+/// Formats lists of names for use in a sentence.
 public final class NameLists {
-    /// Further things are only counted.
+    /// The maximum number of names in a list. A longer list ends with a count of the rest.
     private static final int NAMES_MAX = 4;
 
     private NameLists() {}
 
-    /// `a`, `a and b`, `a, b and c`
+    /// Joins the items as `a`, `a and b` or `a, b and c`.
     public static Message of(List<?> things) {
         List<Message> all =
                 things.stream()
@@ -34,7 +34,7 @@ public final class NameLists {
                 all.size() > NAMES_MAX ? Message.of("%s more", all.size() - named) : all.getLast());
     }
 
-    /// `brokers 1 and 2`
+    /// Lists the nodes with the noun that fits them all, as in `brokers 1 and 2`.
     public static Message ofNodes(List<NodeView> nodes) {
         return Message.of(
                 nodes.stream().allMatch(NodeView::broker)
@@ -46,7 +46,8 @@ public final class NameLists {
                 nodes.size());
     }
 
-    /// The name of a topic stands for all of its partitions, if it has several.
+    /// Lists the partitions. If all partitions of a topic are included and there are several, the
+    /// topic's name replaces them.
     public static Message ofPartitions(Snapshot now, List<PartitionView> partitions) {
         List<String> names = new ArrayList<>();
         for (Snapshot.TopicView topic : now.topics()) {

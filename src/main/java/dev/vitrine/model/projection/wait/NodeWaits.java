@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 /// Why nodes, links and the controllers do not work at one moment. Each method returns an empty
 /// list for something that works.
 public final class NodeWaits {
-    /// A faster disk is never named as a cause.
+    /// The minimum disk delay that is named as a cause.
     private static final int SLOW_MS_MIN = 100;
 
     /// A node acts on the jump of its clock within this time.
@@ -42,14 +42,14 @@ public final class NodeWaits {
 
     private final Snapshot snapshot;
 
-    /// The results of [#stalled], because many partitions ask about the same node.
+    /// Caches the results of [#stalled], because many partitions ask about the same node.
     private final Map<Integer, List<Wait>> stalled = new HashMap<>();
 
     NodeWaits(Snapshot snapshot) {
         this.snapshot = snapshot;
     }
 
-    /// The newest change of a kind that is about something.
+    /// The newest change of this kind about the subject, as a list of at most one element.
     List<Wait> last(Kind kind, Subject about) {
         return snapshot.diagnostics().changes().reversed().stream()
                 .filter(change -> change.kind() == kind && change.about().equals(about))
@@ -115,7 +115,7 @@ public final class NodeWaits {
                                 || links.drop(key, asked, asker, atController) != null);
     }
 
-    /// The faults that choose an error for requests of the kind that has just failed for a client.
+    /// The faults that inject errors into the kind of request that has just failed for a client.
     public List<Wait> failing(String client) {
         Obstacles obstacles = snapshot.diagnostics().obstacles();
         Event.ResponseSent answer = obstacles.injected().get(client);
@@ -155,7 +155,7 @@ public final class NodeWaits {
                 .isEmpty();
     }
 
-    /// The faults of its machine that make a running node late: a slow disk, and a time that stands
+    /// The machine faults that delay a running node: a slow disk, or a clock whose time stands
     /// still.
     public List<Wait> slowed(int id) {
         return ofMachine(
@@ -166,14 +166,14 @@ public final class NodeWaits {
                                         && ms >= SLOW_MS_MIN));
     }
 
-    /// A clock that has just jumped ahead. That ends the sessions and time-outs which its node
-    /// watches.
+    /// The fault that has just made a node's clock jump ahead. The jump expires the sessions and
+    /// timeouts that the node monitors.
     public List<Wait> jumped(int id) {
         return ofMachine(
                 id, each -> each.jumpMs() > 0 && snapshot.atMs() - each.sinceMs() < JUMP_MS);
     }
 
-    /// A damaged batch in a node's log.
+    /// The fault that has corrupted a batch in a node's log.
     List<Wait> damaged(int id, TopicPartition log) {
         return ofMachine(
                 id,
@@ -225,7 +225,7 @@ public final class NodeWaits {
                         .rootedIn(root);
     }
 
-    /// Why the controllers can decide nothing.
+    /// Why there is no working active controller.
     public List<Wait> noController() {
         List<Wait> none = noMajority();
         if (!none.isEmpty() || voters().isEmpty() || works(snapshot.controller().node())) {
@@ -287,7 +287,7 @@ public final class NodeWaits {
         return blocked(LinkEnd.of(follower), LinkEnd.of(leader), true, RequestApi.FETCH);
     }
 
-    /// Why a broker gets no decision of the controllers.
+    /// Why a broker cannot get decisions from the active controller.
     public List<Wait> noControllerFor(int broker) {
         List<Wait> none = noController();
         return none.isEmpty() && snapshot.controller().isKnown()

@@ -40,10 +40,11 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
     private static final String UNCLEAN = "unclean.leader.election.enable";
     private static final Subject CLUSTER = new Subject.OfCluster();
 
-    /// Partitions that a line names; it counts the others.
+    /// The maximum number of partitions that a line names; the others are counted.
     private static final int NAMES_MAX = 3;
 
-    /// The reasons of several partitions. Those with the same reason share a line.
+    /// The reasons of several partitions, prefixed with the partitions' names. Partitions with the
+    /// same reason share a line.
     static List<Wait> ofEach(
             List<PartitionView> partitions, Function<PartitionView, List<State>> reasons) {
         Map<State, List<PartitionView>> sharing = new LinkedHashMap<>();
@@ -98,7 +99,6 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
         return leader.isEmpty() ? ofReplicas(partition) : leader;
     }
 
-    // ---- the leader ----------------------------------------------------------------------------
 
     /// Why no broker answers for the partition.
     public List<State> ofLeader(PartitionView partition) {
@@ -177,7 +177,6 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
                         List.of());
     }
 
-    // ---- the followers -------------------------------------------------------------------------
 
     /// Why the high watermark of a partition with a working leader cannot move.
     public List<State> ofReplicas(PartitionView partition) {
@@ -249,8 +248,8 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
         return causes.stream().distinct().toList();
     }
 
-    /// Why a follower that can copy does not come back. One that has just started needs some time
-    /// anyway.
+    /// Why a follower that can fetch has not rejoined the ISR. A follower that has just started
+    /// needs some time anyway, so slowness counts only later.
     private List<Wait> whyLate(PartitionView partition, int follower) {
         int leader = partition.leader();
         List<Wait> causes = new ArrayList<>(nodes.noControllerFor(leader));
@@ -270,7 +269,6 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
         return causes.stream().distinct().toList();
     }
 
-    // ---- coordinators and transactions ---------------------------------------------------------
 
     /// The partition whose leader coordinates a group or a transactional id; null before its
     /// internal topic is there.

@@ -61,9 +61,9 @@ public record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits p
         return reasons;
     }
 
-    /// Why its records for one partition wait.
+    /// Why a producer's records for one partition wait.
     ///
-    /// @param partition null for a record that has none yet
+    /// @param partition null for a record that has no partition yet
     public List<Wait> ofRecords(ClientView producer, @Nullable PartitionView partition) {
         List<Wait> reasons = new ArrayList<>(DeniedWaits.of(snapshot, producer.name()));
         if (partition != null) {
@@ -124,7 +124,8 @@ public record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits p
     }
 
     /// Whether a client has asked for a producer id, and has not got one. A broker notices that a
-    /// client has left only when it answers, so a late answer then counts as none.
+    /// client has left only when it responds. So a late response to a client that has left counts
+    /// as no response.
     public boolean lacksProducerId(String client) {
         return snapshot.usage()
                 .accounts()
@@ -174,10 +175,10 @@ public record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits p
         return reasons;
     }
 
-    /// The broker that a producer takes for the leader; below zero when it is not known.
+    /// The broker that a producer believes to be the leader; below zero when it is not known.
     public int believedLeader(ClientView client, TopicPartition id) {
         if (client.outside() != null) {
-            // Only an open connection shows that it has not heard of another leader.
+            // Only an open connection shows that the client has not learnt of another leader.
             int last = client.outside().sendsTo().getOrDefault(id, -1);
             return client.links().stream()
                             .anyMatch(each -> each.node() == last && each.connections() > 0)
@@ -194,7 +195,7 @@ public record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits p
                         .orElse(-1);
     }
 
-    /// Why records are still on the way, although nothing stops them.
+    /// Why records are delayed, although nothing blocks them.
     public List<Wait> slow(ClientView producer) {
         List<Wait> causes = new ArrayList<>();
         long lingering = producer.delivery().batching().lingeringRecords();

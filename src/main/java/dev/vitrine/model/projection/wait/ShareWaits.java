@@ -14,9 +14,9 @@ import org.apache.kafka.common.internals.Topic;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Why a share group gets no further in a partition whose leader works.
+/// Why a share group makes no progress in a partition whose leader works.
 record ShareWaits(Snapshot snapshot, PartitionWaits partitions, GroupView group) {
-    /// Locks that are named for one partition, the oldest first.
+    /// The maximum number of locks that are named for one partition, the oldest first.
     private static final int LOCKS_MAX = 4;
 
     private static final String LOCK_DURATION = "group.share.record.lock.duration.ms";

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Which quotas and limits for replication slow something down at one moment.
+/// Which quotas and replication throttles slow down a client or a follower at one moment.
 public record ThrottleWaits(Snapshot snapshot) {
     public List<Wait> of(String client, QuotaKey key) {
         List<Wait> reasons = new ArrayList<>();
@@ -37,7 +37,7 @@ public record ThrottleWaits(Snapshot snapshot) {
         return reasons;
     }
 
-    /// A pause outlasts the quota that caused it.
+    /// The cause of a pause. A pause can outlast its quota, so the text may name a former quota.
     private Cause root(Throttling.Client pause) {
         Event.ClientThrottled last = pause.last();
         boolean isSet =
@@ -59,7 +59,8 @@ public record ThrottleWaits(Snapshot snapshot) {
                 new Subject.OfClient(last.clientId()));
     }
 
-    /// The texts leave out the partition's name, like those of [PartitionWaits].
+    /// The throttled followers of a partition. The texts leave out the partition's name, like those
+    /// of [PartitionWaits].
     List<State> of(PartitionView partition) {
         List<State> reasons = new ArrayList<>();
         for (int follower : partition.replicas()) {

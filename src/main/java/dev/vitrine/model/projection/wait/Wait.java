@@ -11,13 +11,14 @@ import java.util.List;
 
 /// A reason to wait, or one of its causes.
 public sealed interface Wait {
-    /// What it stands for if nothing below it is a deeper cause; null if it is only a consequence.
+    /// The root cause that this entry stands for, unless one of its causes has a deeper root. Null
+    /// if the entry is only a consequence.
     @Nullable Cause root();
 
-    /// Something that is so now.
+    /// A condition that holds now.
     ///
     /// @param text without a full stop
-    /// @param setting the setting that decides it or ends it; empty for none
+    /// @param setting the setting that causes or ends the condition; empty for none
     record State(
             Message text, String setting, Subject about, List<Wait> causes, @Nullable Cause root)
             implements Wait {
@@ -34,7 +35,7 @@ public sealed interface Wait {
         }
     }
 
-    /// The change that brought it about. Its own causes are in the snapshot.
+    /// The cluster change that caused a condition. The change's own causes are in the snapshot.
     record Change(ClusterChange change, @Nullable Cause root) implements Wait {
         public Change(ClusterChange change) {
             this(change, null);

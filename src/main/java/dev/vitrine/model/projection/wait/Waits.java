@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Answers "why does this wait?" from one snapshot. Only what is so now is a reason. A change is
-/// named only as the cause of such a reason.
+/// Explains from one snapshot why a client, group, topic or partition waits. Only a current
+/// condition is a reason. A past change appears only as the cause of such a reason.
 public final class Waits {
     private final Snapshot snapshot;
     private final PartitionWaits partitions;
@@ -51,8 +51,9 @@ public final class Waits {
         return partitions.nodes();
     }
 
-    /// The statements about a subject. One without causes says what it does instead. Empty for what
-    /// cannot wait, such as a node or a client that has ended.
+    /// The statements about a subject. A statement without causes describes the subject's progress
+    /// instead of a wait. Empty for a subject that cannot wait, such as a node, or a client that
+    /// has ended.
     public List<Wait> of(Subject subject) {
         return switch (subject) {
             case Subject.OfClient(String name) -> of(snapshot.client(name));
@@ -82,7 +83,7 @@ public final class Waits {
             return List.of();
         }
         List<Wait> statements = new ArrayList<>();
-        // A client from outside loses its connections with the brokers, and may still be waiting.
+        // An outside client may still be waiting after it has lost its connections to the brokers.
         if (client != null
                 && (client.isHere()
                         || (!client.inApp()

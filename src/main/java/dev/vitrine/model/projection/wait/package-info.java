@@ -1,3 +1,3 @@
-/// Says why something cannot go on at one moment, as a tree of causes. These are the causes of
-/// findings. Begin with [dev.vitrine.model.projection.wait.Waits].
+/// Explains why a client, group or partition makes no progress at one moment, as a tree of causes.
+/// These are the causes of findings. Begin with [dev.vitrine.model.projection.wait.Waits].
 package dev.vitrine.model.projection.wait;
