@@ -8,7 +8,7 @@ import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonCluster;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.player.Audience;
@@ -79,7 +79,7 @@ final class LessonsOnKafkaTest {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void itsFactsHold(String id) throws IOException, InterruptedException {
         Lesson lesson = read(id);
-        Outcome outcome = play(lesson, id, POLL_PAUSE_MS);
+        LessonOutcome outcome = play(lesson, id, POLL_PAUSE_MS);
         List<FactResult> checked =
                 outcome.facts().stream()
                         .filter(each -> ObservedLesson.isChecked(each.fact(), lesson))
@@ -153,7 +153,7 @@ final class LessonsOnKafkaTest {
     /// A follower joins the ISR, and only then does the leader accept records. One poll sees both.
     @Test
     void changesWithinOnePollKeepTheirOrder() throws IOException, InterruptedException {
-        Outcome outcome = play(read("min-insync"), "slow-polls", LONG_POLL_PAUSE_MS);
+        LessonOutcome outcome = play(read("min-insync"), "slow-polls", LONG_POLL_PAUSE_MS);
 
         assertThat(outcome.broken()).isEmpty();
         assertThat(outcome.wrong()).map(FactResult::found).isEmpty();
@@ -163,7 +163,7 @@ final class LessonsOnKafkaTest {
         return Files.createDirectories(Path.of("target", "conformance", "lessons", name));
     }
 
-    private static Outcome play(Lesson lesson, String name, long pauseMs)
+    private static LessonOutcome play(Lesson lesson, String name, long pauseMs)
             throws IOException, InterruptedException {
         KafkaProcess.prepare();
         Lesson observed =

@@ -5,7 +5,7 @@ import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
@@ -57,7 +57,7 @@ final class CourseRuns {
         String broken;
         try (Player player = Player.open(lesson, lesson.timings(), new EventHub(), same -> same)) {
             player.setHurrying(true);
-            Outcome outcome = player.play(heard);
+            LessonOutcome outcome = player.play(heard);
             passed = outcome.passed();
             failed = outcome.wrong().stream().anyMatch(FactResult::reached);
             broken = outcome.broken();

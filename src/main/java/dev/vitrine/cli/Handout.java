@@ -2,7 +2,7 @@ package dev.vitrine.cli;
 
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.handout.QuestionPage;
@@ -118,7 +118,7 @@ final class Handout implements Callable<Integer> {
     }
 
     /// Also prints what went wrong.
-    private boolean hasEnded(Outcome outcome) {
+    private boolean hasEnded(LessonOutcome outcome) {
         PrintWriter err = spec.commandLine().getErr();
         if (!outcome.broken().isEmpty()) {
             err.println("There is no hand-out: the lesson stopped: " + outcome.broken());

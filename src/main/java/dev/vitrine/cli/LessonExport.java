@@ -3,7 +3,7 @@ package dev.vitrine.cli;
 import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.support.failure.CommandException;
@@ -133,7 +133,7 @@ record LessonExport(LessonLibrary library, CommandLine command) {
         try (LiveLesson played = LiveLesson.record(lesson)) {
             LessonSheet.Writer handout = sheet.writer(played);
             try (LessonFilming filming = new LessonFilming(handout.audience(), played, library)) {
-                Outcome outcome = played.play(filming);
+                LessonOutcome outcome = played.play(filming);
                 List<String> falsePictures = LessonSheet.falsePictures(played.player());
                 if (outcome.passed() && !falsePictures.isEmpty()) {
                     sayWhyNot(lesson, String.join(" ", falsePictures));

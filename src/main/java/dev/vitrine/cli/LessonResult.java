@@ -2,7 +2,7 @@ package dev.vitrine.cli;
 
 import dev.vitrine.cli.pictures.ComparedPicture;
 import dev.vitrine.lesson.FactResult;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.failure.UserFacingException;
 
@@ -22,7 +22,7 @@ import java.util.List;
 /// @param accepted how many pictures `--accept` has changed
 record LessonResult(
         String id,
-        @Nullable Outcome outcome,
+        @Nullable LessonOutcome outcome,
         String error,
         boolean isUntested,
         boolean checkedReferences,
@@ -31,7 +31,7 @@ record LessonResult(
         List<String> renumbering,
         int accepted) {
     static LessonResult of(
-            String id, Outcome outcome, boolean checkedReferences, List<String> references) {
+            String id, LessonOutcome outcome, boolean checkedReferences, List<String> references) {
         return new LessonResult(
                 id, outcome, "", false, checkedReferences, references, List.of(), List.of(), 0);
     }

@@ -6,7 +6,7 @@ import dev.vitrine.cli.pictures.WrittenPictures;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.TimingPreset;
@@ -87,7 +87,7 @@ record LessonRun(
                         kept.compare(taken);
                     }
                 };
-        Outcome outcome =
+        LessonOutcome outcome =
                 pictures.areWanted() || checksReferences
                         ? playAndDraw(lesson, library, text, take, checksReferences ? drawn : null)
                         : play(lesson, text);
@@ -114,11 +114,11 @@ record LessonRun(
     /// Plays the lesson again, to find what does not repeat in its pictures.
     ///
     /// @return the outcome of the first run, with that of a further run that has failed
-    private Outcome findChance(
+    private LessonOutcome findChance(
             Lesson lesson,
             LessonLibrary library,
             @Nullable Map<String, String> values,
-            Outcome outcome,
+            LessonOutcome outcome,
             @Nullable WrittenPictures written,
             @Nullable KeptPictures kept)
             throws InterruptedException {
@@ -129,7 +129,7 @@ record LessonRun(
             if (first == null && !hasNew && (kept == null || !kept.hasDoubts())) {
                 break;
             }
-            Outcome further =
+            LessonOutcome further =
                     playAndDraw(
                             lesson,
                             library,
@@ -181,7 +181,7 @@ record LessonRun(
                         name, each.describe(), result));
     }
 
-    private Outcome play(Lesson parsed, TextLesson text) throws InterruptedException {
+    private LessonOutcome play(Lesson parsed, TextLesson text) throws InterruptedException {
         try (Player player =
                 Player.open(parsed, announce(parsed, text), new EventHub(), config -> config)) {
             configure(player);
@@ -190,11 +190,12 @@ record LessonRun(
     }
 
     /// @param first the outcome of the puzzle's first solution
-    private Outcome playOtherChecks(Lesson puzzle, Outcome first, TextLesson text, PrintWriter out)
+    private LessonOutcome playOtherChecks(
+            Lesson puzzle, LessonOutcome first, TextLesson text, PrintWriter out)
             throws InterruptedException {
         List<PuzzleLessons.Check> checks = new PuzzleLessons(puzzle).checks();
-        Outcome all = first;
-        Outcome last = first;
+        LessonOutcome all = first;
+        LessonOutcome last = first;
         for (PuzzleLessons.Check each : checks.subList(1, checks.size())) {
             if (each.lesson().isChallenge() && !last.passed()) {
                 out.printf(
@@ -223,7 +224,7 @@ record LessonRun(
     }
 
     /// @param drawn gets what the check of the pictures finds; null to leave them unchecked
-    private Outcome playAndDraw(
+    private LessonOutcome playAndDraw(
             Lesson parsed,
             LessonLibrary library,
             TextLesson text,
@@ -276,7 +277,7 @@ record LessonRun(
         }
     }
 
-    private static void printWrong(Outcome outcome, PrintWriter err) {
+    private static void printWrong(LessonOutcome outcome, PrintWriter err) {
         List<FactResult> wrong = outcome.wrong();
         for (FactResult each : wrong) {
             if (each.reached()) {

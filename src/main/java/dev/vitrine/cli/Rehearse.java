@@ -3,7 +3,7 @@ package dev.vitrine.cli;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.TimingPreset;
@@ -141,10 +141,10 @@ final class Rehearse implements Callable<Integer> {
         return held;
     }
 
-    private record Runs(String name, Lesson lesson, List<Future<Outcome>> outcomes) {}
+    private record Runs(String name, Lesson lesson, List<Future<LessonOutcome>> outcomes) {}
 
     private Runs start(String name, Lesson lesson, Rehearsal rehearsal) {
-        List<Future<Outcome>> runs = new ArrayList<>();
+        List<Future<LessonOutcome>> runs = new ArrayList<>();
         for (int i = 0; i < times; i++) {
             runs.add(
                     rehearsal.play(
@@ -170,14 +170,14 @@ final class Rehearse implements Callable<Integer> {
     }
 
     /// Waits until a lesson has been played the last time, and prints the results.
-    private boolean print(String name, Lesson lesson, List<Future<Outcome>> all)
+    private boolean print(String name, Lesson lesson, List<Future<LessonOutcome>> all)
             throws InterruptedException {
         LongSummaryStatistics tookMs = new LongSummaryStatistics();
         Map<String, Integer> wrong = new LinkedHashMap<>();
         Map<String, Set<String>> answers = new TreeMap<>();
         int held = 0;
         for (int run = 0; run < all.size(); run++) {
-            Outcome outcome = Rehearsal.outcome(all.get(run));
+            LessonOutcome outcome = Rehearsal.outcome(all.get(run));
             String where = lesson.diagnosis() == null ? "" : "Case " + caseOf(run) + ": ";
             tookMs.accept(outcome.tookMs());
             held += outcome.passed() ? 1 : 0;
@@ -206,7 +206,7 @@ final class Rehearse implements Callable<Integer> {
         return held == all.size();
     }
 
-    private static List<String> wrong(Outcome outcome) {
+    private static List<String> wrong(LessonOutcome outcome) {
         List<String> sentences = new ArrayList<>();
         for (FactResult each : outcome.wrong()) {
             if (each.reached()) {

@@ -8,7 +8,7 @@ import dev.vitrine.cli.pictures.ComparedPicture;
 import dev.vitrine.cli.pictures.SuiteFolder;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 
 /// A [Verdict] as JSON. One lesson is this object:
 ///
@@ -44,7 +44,7 @@ final class ReportJson {
 
     private static ObjectNode lesson(LessonResult result) {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        Outcome outcome = result.outcome();
+        LessonOutcome outcome = result.outcome();
         if (outcome == null) {
             return json.put("scenario", result.id())
                     .put("passed", result.passed())

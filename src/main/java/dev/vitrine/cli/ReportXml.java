@@ -3,7 +3,7 @@ package dev.vitrine.cli;
 import dev.vitrine.cli.pictures.ComparedPicture;
 import dev.vitrine.cli.pictures.SuiteFolder;
 import dev.vitrine.lesson.FactResult;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.support.output.JUnitXml;
 
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class ReportXml {
         if (!result.renumbering().isEmpty()) {
             cases.add(new JUnitXml.Case("Renumbered steps", 0, null, result.renumbering()));
         }
-        Outcome outcome = result.outcome();
+        LessonOutcome outcome = result.outcome();
         return new JUnitXml.Suite(result.id(), outcome == null ? 0 : outcome.tookMs(), cases);
     }
 

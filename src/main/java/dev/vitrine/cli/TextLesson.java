@@ -6,7 +6,7 @@ import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Quantity;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
@@ -139,7 +139,7 @@ final class TextLesson implements Audience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         out.println();
         int facts = outcome.facts().size();
         if (outcome.passed()) {

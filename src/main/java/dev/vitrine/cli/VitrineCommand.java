@@ -270,7 +270,7 @@ public final class VitrineCommand implements Callable<Integer> {
             WindowLauncher.launch(StartOptions.ofData(data).with(setup));
             return 0;
         }
-        if (file != null && ClusterFile.isOne(file)) {
+        if (file != null && ClusterFile.isSavedCluster(file)) {
             return openCluster(file);
         }
         if (file != null && OwnCourse.isOne(file)) {

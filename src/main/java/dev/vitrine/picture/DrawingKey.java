@@ -51,7 +51,7 @@ record DrawingKey(
     private static final long AGEING_MS = 100;
 
     /// How long a matrix drawing is reused while only values change that the matrix does not show.
-    static final long GLANCE_MS = 100;
+    static final long MATRIX_REUSE_MS = 100;
 
     static DrawingKey of(DrawingInput input, @Nullable ZoomLevel chosen) {
         return of(input, chosen, parts(input.snapshot()), input.snapshot().messages());
@@ -122,7 +122,7 @@ record DrawingKey(
 
     /// A key with only the values that a matrix shows: nodes, clients, groups and the state of the
     /// replicas.
-    static DrawingKey atAGlance(DrawingInput input, @Nullable ZoomLevel chosen) {
+    static DrawingKey ofMatrix(DrawingInput input, @Nullable ZoomLevel chosen) {
         Snapshot now = input.snapshot();
         List<Object> parts = new ArrayList<>();
         parts.add(now.nodes());
@@ -168,7 +168,7 @@ record DrawingKey(
     }
 
     /// Whether size, selection, zoom and colours are the same, whatever the content.
-    boolean isSeenAs(DrawingKey other) {
+    boolean hasSameViewAs(DrawingKey other) {
         return equals(
                 new DrawingKey(
                         parts,

@@ -14,14 +14,14 @@ import java.util.List;
 /// Drawing only the moving shapes is much cheaper than a new layout.
 final class LastDrawing {
     /// The minimum interval between layouts while requests move, in the pulse's time.
-    private static final long READ_MS = 40;
+    private static final long LAYOUT_INTERVAL_MS = 40;
 
     /// The minimum interval between layouts in free play, where numbers change all the time.
-    private static final long FREE_READ_MS = 100;
+    private static final long FREE_PLAY_LAYOUT_INTERVAL_MS = 100;
 
     /// The minimum interval between layouts while records come too fast to follow. All logs then
     /// change in each frame, and the brokers need the CPU.
-    private static final long LOADED_READ_MS = 250;
+    private static final long LOADED_LAYOUT_INTERVAL_MS = 250;
 
     /// The interval between layouts while no record arrives and no node changes.
     private static final long BETWEEN_ARRIVALS_MS = 250;
@@ -59,14 +59,15 @@ final class LastDrawing {
         long recordsNow = input.snapshot().counters().recordsAppended();
         isUnderLoad =
                 FreePlayPace.isTooFast(input.snapshot())
-                        || recordsNow - records > Math.max(READ_MS, input.nowMs() - atMs);
+                        || recordsNow - records
+                                > Math.max(LAYOUT_INTERVAL_MS, input.nowMs() - atMs);
         records = recordsNow;
         atFrameMs = input.frameMs();
         if (!standsStill(key, input)) {
             changedAtFrameMs = atFrameMs;
         }
         seen = key;
-        glance = level == ZoomLevel.MATRIX ? DrawingKey.atAGlance(input, key.chosen()) : null;
+        glance = level == ZoomLevel.MATRIX ? DrawingKey.ofMatrix(input, key.chosen()) : null;
         transfers = drawnWays;
         nodes = input.snapshot().nodes();
         news = DrawingKey.news(input.snapshot());
@@ -75,28 +76,28 @@ final class LastDrawing {
     }
 
     /// Whether the whole drawing is still valid.
-    boolean isStillSo(DrawingKey now, DrawingInput input) {
+    boolean isDrawingValid(DrawingKey now, DrawingInput input) {
         long age = input.nowMs() - atMs;
         if (age < 0) {
             return false;
         }
         return (age < freshMs && now.equals(seen))
                 || (glance != null
-                        && age < DrawingKey.GLANCE_MS
-                        && glance.equals(DrawingKey.atAGlance(input, now.chosen())));
+                        && age < DrawingKey.MATRIX_REUSE_MS
+                        && glance.equals(DrawingKey.ofMatrix(input, now.chosen())));
     }
 
     /// Whether the last layout can be reused, so that only the moving shapes need a redraw.
-    boolean isReadable(
+    boolean canReuseLayout(
             DrawingKey now,
             DrawingInput input,
             boolean isLesson,
             List<RecordFlow.Transfer> waysNow) {
         long age = input.frameMs() - atFrameMs;
-        if (input.isStill() || age < 0 || seen == null || !now.isSeenAs(seen)) {
+        if (input.isStill() || age < 0 || seen == null || !now.hasSameViewAs(seen)) {
             return false;
         }
-        if (age < READ_MS || (!isLesson && isRecent(input))) {
+        if (age < LAYOUT_INTERVAL_MS || (!isLesson && isRecent(input))) {
             return true;
         }
         if (!(isLesson ? waysNow.equals(transfers) : waysNow.containsAll(transfers))
@@ -116,7 +117,8 @@ final class LastDrawing {
     /// Whether the last layout is so recent that free play should postpone the next one.
     private boolean isRecent(DrawingInput input) {
         return !input.isStill()
-                && input.frameMs() - atFrameMs < (isUnderLoad ? LOADED_READ_MS : FREE_READ_MS);
+                && input.frameMs() - atFrameMs
+                        < (isUnderLoad ? LOADED_LAYOUT_INTERVAL_MS : FREE_PLAY_LAYOUT_INTERVAL_MS);
     }
 
     /// Whether newly loaded record contents can wait for the next layout, because the last layout

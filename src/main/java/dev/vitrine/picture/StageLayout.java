@@ -119,7 +119,7 @@ public final class StageLayout implements DrawingSource {
     private Drawing drawn = Drawing.EMPTY;
 
     /// The newest complete drawing; null for an empty stage.
-    private @Nullable StageDrawing rested;
+    private @Nullable StageDrawing staticDrawing;
 
     /// The pulse's time of the newest drawing.
     private long frameMs;
@@ -362,7 +362,7 @@ public final class StageLayout implements DrawingSource {
 
     /// The colour in which a sentence names a subject of the newest drawing.
     public Colour colourOf(Subject thing) {
-        return rested == null ? Colour.TEXT : rested.scene().colourOf(thing);
+        return staticDrawing == null ? Colour.TEXT : staticDrawing.scene().colourOf(thing);
     }
 
     /// Keeps the cells of a lesson small, for a picture that shows only a part of the stage.
@@ -382,8 +382,8 @@ public final class StageLayout implements DrawingSource {
             return scroll.move(
                     gesture,
                     drawn,
-                    rested != null
-                            && rested.arrangement() instanceof GridStage grid
+                    staticDrawing != null
+                            && staticDrawing.arrangement() instanceof GridStage grid
                             && grid.frame().scrolls());
         }
         int steps = zoomSteps.add(gesture.dy());
@@ -439,7 +439,7 @@ public final class StageLayout implements DrawingSource {
             pulsingEndMs = OptionalLong.of(Pulsing.endMs(frameMs));
             last.forget();
         }
-        if (isWatched || (!options.isLesson() && !pace.lets(input))) {
+        if (isWatched || (!options.isLesson() && !pace.animatesRecords(input))) {
             flow.reset();
             return drawNow(input, measure);
         } else if (input.isStill()) {
@@ -463,8 +463,8 @@ public final class StageLayout implements DrawingSource {
             last.forget();
         }
         DrawingKey now = DrawingKey.of(input, chosen);
-        StageDrawing lately = rested;
-        boolean isStillSo = last.isStillSo(now, input);
+        StageDrawing lately = staticDrawing;
+        boolean isStillSo = last.isDrawingValid(now, input);
         isBehind = contents.version() != drawnContents;
         if (isStillSo || !last.hasNews(input)) {
             // The last layout shows this state, too.
@@ -480,7 +480,7 @@ public final class StageLayout implements DrawingSource {
         }
         if (lately != null
                 && (isStillSo
-                        || last.isReadable(now, input, options.isLesson(), flow.transfers()))) {
+                        || last.canReuseLayout(now, input, options.isLesson(), flow.transfers()))) {
             isBehind |= !isStillSo && last.isBehind(now, input, options.isLesson());
             if (!isAtRest || moves(input)) {
                 drawn = motion.show(lately, input).at(input, travelling(), phase, measure);
@@ -522,12 +522,12 @@ public final class StageLayout implements DrawingSource {
         scroll.forgetDeletedLogs(input.snapshot());
         if (scene.brokers().isEmpty()) {
             motion.clear();
-            rested = null;
+            staticDrawing = null;
             return empty(input, measure);
         }
         Optional<Drawing> chart = chart(scene, input, measure);
         if (chart.isPresent()) {
-            rested = null;
+            staticDrawing = null;
             motion.clear();
             return chart.get();
         }
@@ -538,7 +538,7 @@ public final class StageLayout implements DrawingSource {
         flow.showGroupRequests(
                 scene.showsCoordinators() && there.arrangement() instanceof GridStage);
         shown = there.arrangement().level();
-        rested = there;
+        staticDrawing = there;
         motion.take(there, input);
         return motion.show(there, input).at(input, travelling(), phase, measure);
     }
@@ -671,8 +671,9 @@ public final class StageLayout implements DrawingSource {
 
     /// Whether the newest drawing has buttons of the student's turn below the brokers.
     public boolean hasButtonsBelow() {
-        return rested != null
-                && TurnButtons.areDrawn(rested.scene(), rested.arrangement().buttons());
+        return staticDrawing != null
+                && TurnButtons.areDrawn(
+                        staticDrawing.scene(), staticDrawing.arrangement().buttons());
     }
 
     /// Whether controls of the student's turn pulse.

@@ -93,7 +93,7 @@ public final class RecordSearch {
         // partitions would be missing.
         while (!rests.isEmpty() && hits.size() <= HITS_MAX && mayRead()) {
             for (int left = rests.size(); left > 0 && mayRead(); left--) {
-                takeTurn(rests.removeFirst(), rests);
+                searchNextChunk(rests.removeFirst(), rests);
             }
         }
         return new Result(
@@ -125,7 +125,7 @@ public final class RecordSearch {
     }
 
     /// @param rests the queue that receives the unread rest of the log
-    private void takeTurn(Rest rest, Deque<Rest> rests) {
+    private void searchNextChunk(Rest rest, Deque<Rest> rests) {
         ReplicaView log = rest.log;
         long from =
                 Math.max(

@@ -26,7 +26,7 @@ import java.util.Optional;
 /// more steps. On the JavaFX thread.
 final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
     private final FullPage.Parts parts;
-    private final FullPage place;
+    private final FullPage fullPage;
     private final UserLessons own;
     private final Sharing sharing;
     private final Notifications notifications;
@@ -51,7 +51,7 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
             Notifications notifications,
             UnsavedNotice unsaved) {
         this.parts = parts;
-        this.place = place;
+        this.fullPage = place;
         this.own = own;
         this.sharing = sharing;
         this.notifications = notifications;
@@ -107,7 +107,7 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
     /// Shows the editor's page when the editor mode begins.
     void show() {
         EditorPage shown = Objects.requireNonNull(page);
-        var _ = place.show(shown);
+        var _ = fullPage.show(shown);
         shown.enter();
     }
 
@@ -126,7 +126,7 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
     @Override
     public void recordMore(Lesson lesson) {
         EditorPage edited = Objects.requireNonNull(page);
-        place.showPanels(say("Back to the editor"));
+        fullPage.showPanels(say("Back to the editor"));
         back = () -> enter(edited.file());
         parts.sessions()
                 .playFreelyAfter(
@@ -174,7 +174,7 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
     /// Hides the editor's page when the editor mode ends.
     void leave() {
         back = null;
-        place.hide();
+        fullPage.hide();
     }
 
     void close() {

@@ -23,7 +23,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
     private final WindowPreferences preferences;
     private final FilePrompt files;
     private final Commands commands;
-    private final FullPage place;
+    private final FullPage fullPage;
     private final StudentProgress progress;
     private Appearance.@Nullable Style style;
     private @Nullable Open open;
@@ -42,7 +42,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         this.preferences = preferences;
         this.files = files;
         this.commands = commands;
-        this.place = place;
+        this.fullPage = place;
         this.progress = progress;
     }
 
@@ -74,7 +74,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
     }
 
     private void show(ExercisePage page) {
-        clusterEnd = place.show(page);
+        clusterEnd = fullPage.show(page);
         page.kafkaPortProperty().set(parts.choice().usesKafkaPort());
 
         page.focus();
@@ -124,7 +124,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
     }
 
     private void showPanels() {
-        place.showPanels(say("Back to the exercise"));
+        fullPage.showPanels(say("Back to the exercise"));
     }
 
     @Override
@@ -149,7 +149,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         if (now != null) {
             open = null;
             now.page.close();
-            place.hide();
+            fullPage.hide();
         }
     }
 }

@@ -241,14 +241,19 @@ final class Keys {
         boolean typing = isTyping(scene.getFocusOwner()) || window.isFormOpen();
         boolean done =
                 switch (event.getCode()) {
-                    case F7 -> done(() -> window.togglePanel(Side.LEFT));
-                    case F8 -> done(() -> window.togglePanel(Side.BOTTOM));
-                    case F9 -> done(() -> window.togglePanel(Side.RIGHT));
-                    case F10 -> done(run::deliver);
-                    case F6 -> done(() -> window.goToPart(event.isShiftDown() ? -1 : 1));
-                    case F1 -> done(window::toggleSheet);
-                    case ESCAPE -> window.closeSheet() || (!typing && done(run::selectNothing));
-                    default -> !typing && (event.isShiftDown() ? withShift(event) : letter(event));
+                    case F7 -> runAsHandled(() -> window.togglePanel(Side.LEFT));
+                    case F8 -> runAsHandled(() -> window.togglePanel(Side.BOTTOM));
+                    case F9 -> runAsHandled(() -> window.togglePanel(Side.RIGHT));
+                    case F10 -> runAsHandled(run::deliver);
+                    case F6 -> runAsHandled(() -> window.goToPart(event.isShiftDown() ? -1 : 1));
+                    case F1 -> runAsHandled(window::toggleSheet);
+                    case ESCAPE ->
+                            window.closeSheet() || (!typing && runAsHandled(run::selectNothing));
+                    default ->
+                            !typing
+                                    && (event.isShiftDown()
+                                            ? withShift(event)
+                                            : handlePlainKey(event));
                 };
         if (done) {
             event.consume();
@@ -257,8 +262,8 @@ final class Keys {
 
     private boolean inCourse(KeyCode code) {
         return switch (code) {
-            case F1 -> done(window::toggleSheet);
-            case ESCAPE -> window.closeSheet() || done(lesson::closeCourse);
+            case F1 -> runAsHandled(window::toggleSheet);
+            case ESCAPE -> window.closeSheet() || runAsHandled(lesson::closeCourse);
             default -> false;
         };
     }
@@ -273,17 +278,17 @@ final class Keys {
         if (lesson.isSolvingPuzzle()
                 && !isTyping(owner)
                 && (isDigit(event) || MOVES.contains(event.getCode()))) {
-            return event.isShiftDown() ? withShift(event) : letter(event);
+            return event.isShiftDown() ? withShift(event) : handlePlainKey(event);
         }
         return switch (event.getCode()) {
             case SPACE, ENTER -> {
                 boolean types = takesSpace(owner) && !"number".equals(owner.getId());
                 boolean presses = isPressed(owner) && !"main-button".equals(owner.getId());
-                yield !types && !presses && done(lesson::goOnInLesson);
+                yield !types && !presses && runAsHandled(lesson::goOnInLesson);
             }
-            case BACK_SPACE -> !isTyping(owner) && done(lesson::goBackInLesson);
-            case R -> !isTyping(owner) && done(lesson::showStepAgain);
-            case F1 -> done(window::toggleSheet);
+            case BACK_SPACE -> !isTyping(owner) && runAsHandled(lesson::goBackInLesson);
+            case R -> !isTyping(owner) && runAsHandled(lesson::showStepAgain);
+            case F1 -> runAsHandled(window::toggleSheet);
             case ESCAPE -> window.closeSheet();
             default -> !isTyping(owner) && isDigit(event) && lesson.answer(digit(event));
         };
@@ -303,48 +308,50 @@ final class Keys {
     /// equals key.
     private boolean shortcut(KeyEvent event) {
         return switch (event.getCode()) {
-            case S -> done(window::savePicture);
+            case S -> runAsHandled(window::savePicture);
             case Z ->
-                    !lesson.isCourseShown() && !isTyping(scene.getFocusOwner()) && done(run::undo);
-            case PLUS, EQUALS, ADD -> done(() -> window.enlarge(1));
-            case MINUS, SUBTRACT -> done(() -> window.enlarge(-1));
+                    !lesson.isCourseShown()
+                            && !isTyping(scene.getFocusOwner())
+                            && runAsHandled(run::undo);
+            case PLUS, EQUALS, ADD -> runAsHandled(() -> window.enlarge(1));
+            case MINUS, SUBTRACT -> runAsHandled(() -> window.enlarge(-1));
             default -> false;
         };
     }
 
     private boolean withShift(KeyEvent event) {
         return switch (event.getCode()) {
-            case K -> done(run::losePower);
-            case LEFT -> done(() -> run.travel(-TRAVEL_MS));
-            case RIGHT -> done(() -> run.travel(TRAVEL_MS));
-            case END -> done(run::goLive);
-            case UP -> !hasOwnArrows() && done(() -> run.goToTrouble(-1));
-            case DOWN -> !hasOwnArrows() && done(() -> run.goToTrouble(1));
+            case K -> runAsHandled(run::losePower);
+            case LEFT -> runAsHandled(() -> run.travel(-TRAVEL_MS));
+            case RIGHT -> runAsHandled(() -> run.travel(TRAVEL_MS));
+            case END -> runAsHandled(run::goLive);
+            case UP -> !hasOwnArrows() && runAsHandled(() -> run.goToTrouble(-1));
+            case DOWN -> !hasOwnArrows() && runAsHandled(() -> run.goToTrouble(1));
             default -> false;
         };
     }
 
-    private boolean letter(KeyEvent event) {
+    private boolean handlePlainKey(KeyEvent event) {
         return switch (event.getCode()) {
             case SPACE ->
                     !isPressed(scene.getFocusOwner())
-                            && (lesson.goOnInLesson() || done(run::togglePause));
-            case K -> done(run::kill);
-            case S -> done(run::stop);
-            case R -> done(run::restart);
-            case F -> done(run::togglePauseOfBroker);
-            case D -> done(run::toggleDisk);
-            case X -> done(run::togglePlug);
-            case E -> done(run::showOffers);
-            case G -> done(run::fork);
-            case A -> done(run::showAgain);
-            case DELETE -> done(run::remove);
-            case N -> done(window::newCluster);
-            case M -> done(window::toggleMetrics);
-            case W -> done(window::why);
-            case C -> done(window::copyAddress);
-            case P -> done(window::toggleProjector);
-            case T -> done(window::toggleTheme);
+                            && (lesson.goOnInLesson() || runAsHandled(run::togglePause));
+            case K -> runAsHandled(run::kill);
+            case S -> runAsHandled(run::stop);
+            case R -> runAsHandled(run::restart);
+            case F -> runAsHandled(run::togglePauseOfBroker);
+            case D -> runAsHandled(run::toggleDisk);
+            case X -> runAsHandled(run::togglePlug);
+            case E -> runAsHandled(run::showOffers);
+            case G -> runAsHandled(run::fork);
+            case A -> runAsHandled(run::showAgain);
+            case DELETE -> runAsHandled(run::remove);
+            case N -> runAsHandled(window::newCluster);
+            case M -> runAsHandled(window::toggleMetrics);
+            case W -> runAsHandled(window::why);
+            case C -> runAsHandled(window::copyAddress);
+            case P -> runAsHandled(window::toggleProjector);
+            case T -> runAsHandled(window::toggleTheme);
             case DOWN -> arrow(1);
             case UP -> arrow(-1);
             default -> isDigit(event) && choose(digit(event));
@@ -352,7 +359,7 @@ final class Keys {
     }
 
     private boolean choose(int digit) {
-        return lesson.answer(digit) || (digit > 0 && done(() -> run.selectBroker(digit)));
+        return lesson.answer(digit) || (digit > 0 && runAsHandled(() -> run.selectBroker(digit)));
     }
 
     /// Handles a digit that is typed with Shift, as on a French keyboard. Only the typed character
@@ -370,7 +377,7 @@ final class Keys {
     }
 
     private boolean arrow(int step) {
-        return !hasOwnArrows() && done(() -> run.selectNextBroker(step));
+        return !hasOwnArrows() && runAsHandled(() -> run.selectNextBroker(step));
     }
 
     /// Drawings and lists use the arrow keys themselves.
@@ -388,14 +395,14 @@ final class Keys {
         boolean zooms = isIn(scene.getFocusOwner(), DrawingView.class);
         boolean done =
                 switch (KeyboardLayouts.character(event)) {
-                    case "+", "=" -> !zooms && done(() -> window.zoom(1));
-                    case "-" -> !zooms && done(() -> window.zoom(-1));
-                    case "0" -> done(() -> window.zoom(0));
+                    case "+", "=" -> !zooms && runAsHandled(() -> window.zoom(1));
+                    case "-" -> !zooms && runAsHandled(() -> window.zoom(-1));
+                    case "0" -> runAsHandled(() -> window.zoom(0));
                     case "1", "2", "3", "4", "5", "6", "7", "8", "9" -> chooseWithShift(event);
-                    case "?" -> done(window::toggleSheet);
-                    case "." -> done(run::stepTime);
-                    case "[" -> done(() -> window.openTab(-1));
-                    case "]" -> done(() -> window.openTab(1));
+                    case "?" -> runAsHandled(window::toggleSheet);
+                    case "." -> runAsHandled(run::stepTime);
+                    case "[" -> runAsHandled(() -> window.openTab(-1));
+                    case "]" -> runAsHandled(() -> window.openTab(1));
                     default -> false;
                 };
         if (done) {
@@ -435,7 +442,7 @@ final class Keys {
         return false;
     }
 
-    private static boolean done(Runnable action) {
+    private static boolean runAsHandled(Runnable action) {
         action.run();
         return true;
     }

@@ -37,7 +37,7 @@ final class PanelAutoHide {
     private final Panel right;
 
     /// How many panels fit.
-    private int room = 2;
+    private int fittingPanels = 2;
 
     private boolean folding;
 
@@ -56,8 +56,8 @@ final class PanelAutoHide {
     void install() {
         width.subscribe(now -> resized());
         hasLesson.subscribe(this::makeRoomForLesson);
-        left.fold.openProperty().subscribe((was, open) -> chosen(open, left, right));
-        right.fold.openProperty().subscribe((was, open) -> chosen(open, right, left));
+        left.fold.openProperty().subscribe((was, open) -> onPanelToggled(open, left, right));
+        right.fold.openProperty().subscribe((was, open) -> onPanelToggled(open, right, left));
     }
 
     /// Whether a panel is changing because of the window's width, not by the user.
@@ -69,11 +69,11 @@ final class PanelAutoHide {
         if (width.get() <= 0) {
             return;
         }
-        int before = room;
-        room = width.get() < FOR_ONE ? 0 : width.get() < FOR_BOTH ? 1 : 2;
-        if (room < before) {
+        int before = fittingPanels;
+        fittingPanels = width.get() < FOR_ONE ? 0 : width.get() < FOR_BOTH ? 1 : 2;
+        if (fittingPanels < before) {
             hidePanels();
-        } else if (room > before) {
+        } else if (fittingPanels > before) {
             showPanels();
         }
     }
@@ -88,7 +88,7 @@ final class PanelAutoHide {
     private void hidePanels() {
         boolean keepLeft = hasLesson.get();
         for (Panel each : keepLeft ? List.of(right) : List.of(left, right)) {
-            if (each.isOpen() && open() > room) {
+            if (each.isOpen() && open() > fittingPanels) {
                 fold(each, false);
             }
         }
@@ -96,7 +96,7 @@ final class PanelAutoHide {
 
     private void showPanels() {
         for (Panel each : hasLesson.get() ? List.of(left, right) : List.of(right, left)) {
-            if (each.hiddenForRoom && open() < room) {
+            if (each.hiddenForRoom && open() < fittingPanels) {
                 fold(each, true);
             }
         }
@@ -108,12 +108,12 @@ final class PanelAutoHide {
 
     /// Called when a panel opens or closes. If the user opened it and both panels do not fit,
     /// closes the other panel.
-    private void chosen(boolean open, Panel one, Panel other) {
+    private void onPanelToggled(boolean open, Panel one, Panel other) {
         if (folding) {
             return;
         }
         one.hiddenForRoom = false;
-        if (open && room < 2 && other.isOpen()) {
+        if (open && fittingPanels < 2 && other.isOpen()) {
             fold(other, false);
         }
     }

@@ -181,7 +181,7 @@ final class Panels {
                                 right(),
                                 news.bar(),
                                 timeBar,
-                                drawer.firstStop());
+                                drawer.focusTarget());
         followPreferences(frame);
         frame.heightProperty().subscribe(high -> drawer.room(high.doubleValue()));
         Runnable fit =

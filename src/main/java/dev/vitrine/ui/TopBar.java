@@ -78,7 +78,7 @@ final class TopBar implements RunTitle {
     @FXML private MenuButton look;
 
     private ClusterStatus status = ClusterStatus.NOTHING;
-    private Undo.Newest undone = Undo.Newest.NONE;
+    private Undo.Newest newestAction = Undo.Newest.NONE;
     private String back = "";
     private Supplier<List<MenuItem>> startingPoints = List::of;
     private Runnable onViolated = () -> {};
@@ -86,7 +86,7 @@ final class TopBar implements RunTitle {
     private Consumer<String> copied = _ -> {};
 
     /// Renders the current breadcrumb again, such as after a change of language.
-    private Runnable place = () -> {};
+    private Runnable renderBreadcrumb = () -> {};
 
     TopBar() {
         Fxml.load("top-bar.fxml", this);
@@ -94,7 +94,7 @@ final class TopBar implements RunTitle {
                 _ -> problems.getItems().setAll(troubles().stream().map(this::item).toList()));
         // JavaFX does not open a menu without items.
         problems.getItems().setAll(new MenuItem(""));
-        undoes(Undo.Newest.NONE);
+        showUndoAction(Undo.Newest.NONE);
         show(status);
         row.setSteps(steps());
     }
@@ -167,8 +167,8 @@ final class TopBar implements RunTitle {
         return item;
     }
 
-    void undoes(Undo.Newest action) {
-        undone = action;
+    void showUndoAction(Undo.Newest action) {
+        newestAction = action;
         undo.setDisable(action.equals(Undo.Newest.NONE));
         undo.setTooltip(new Tooltip(undoText()));
         undo.setAccessibleText(undoText());
@@ -176,9 +176,9 @@ final class TopBar implements RunTitle {
     }
 
     private String undoText() {
-        return undone.equals(Undo.Newest.NONE)
+        return newestAction.equals(Undo.Newest.NONE)
                 ? say("Undo")
-                : say(undone.canBeUndone() ? "Undo: %s" : "No undo: %s", undone.name());
+                : say(newestAction.canBeUndone() ? "Undo: %s" : "No undo: %s", newestAction.name());
     }
 
     void onUndo(Runnable action) {
@@ -208,7 +208,6 @@ final class TopBar implements RunTitle {
     MenuButton viewMenu() {
         return look;
     }
-
 
     /// Opens a menu with only the starting points.
     void offerNewCluster() {
@@ -288,29 +287,28 @@ final class TopBar implements RunTitle {
         backToLesson.setOnAction(event -> action.run());
     }
 
-
     @Override
     public void breadcrumb(Supplier<String> where) {
-        place =
+        renderBreadcrumb =
                 () -> {
                     String words = where.get();
                     breadcrumb.show(words, words, "");
                 };
-        place.run();
+        renderBreadcrumb.run();
         row.fit();
     }
 
     @Override
     public void breadcrumbOfLesson(String title) {
-        place = () -> breadcrumb.show(say("Lessons  ›  %s", title), title, "");
-        place.run();
+        renderBreadcrumb = () -> breadcrumb.show(say("Lessons  ›  %s", title), title, "");
+        renderBreadcrumb.run();
         row.fit();
     }
 
     /// Renders the dynamic texts again after a change of language.
     void renew() {
-        place.run();
-        undoes(undone);
+        renderBreadcrumb.run();
+        showUndoAction(newestAction);
         show(status);
     }
 

@@ -460,7 +460,7 @@ public final class VitrineWindow implements AutoCloseable {
         bar.onTrouble(trouble -> incidents.goTo(trouble.fromMs(), trouble.about()));
         panels.zoom().detailsProperty().subscribe(bar::showDetails);
         bar.onUndo(current::undo);
-        current.newestActionProperty().subscribe(bar::undoes);
+        current.newestActionProperty().subscribe(bar::showUndoAction);
         bar.onAddBroker(adding::addBroker);
         bar.onAddTopic(popovers::topic);
         bar.onAddProducer(popovers::producer);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
@@ -55,7 +55,7 @@ final class StoppedProcessTest {
             Lesson lesson = LessonReader.read(Path.of("scenarios", "kill-the-leader.json"));
             try (Player player =
                     Player.open(lesson, lesson.timings(), new EventHub(), config -> config)) {
-                Outcome outcome = player.play(new Stopped());
+                LessonOutcome outcome = player.play(new Stopped());
                 System.out.println("wrong: " + outcome.wrong());
                 System.out.println("broken: " + outcome.broken());
                 System.out.println("uncaused: " + outcome.uncaused());

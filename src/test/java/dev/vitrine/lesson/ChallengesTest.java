@@ -60,7 +60,7 @@ final class ChallengesTest {
                     if (Sweep.has(id)) {
                         Lesson lesson = SHIPPED.read(SHIPPED.find(id).orElseThrow());
                         for (Attempt each : attempts) {
-                            Future<Outcome> played =
+                            Future<LessonOutcome> played =
                                     REHEARSAL.play(
                                             lesson,
                                             lesson.timings(),
@@ -79,7 +79,7 @@ final class ChallengesTest {
     @Test
     void paymentsAreAlsoLostIfTheAnswersOfTheLeaderAreSlow() throws Exception {
         Lesson lesson = SHIPPED.read(SHIPPED.find("challenge-lost-payments").orElseThrow());
-        Future<Outcome> played =
+        Future<LessonOutcome> played =
                 REHEARSAL.play(
                         lesson,
                         lesson.timings(),
@@ -104,8 +104,8 @@ final class ChallengesTest {
         };
     }
 
-    private static void check(Attempt attempt, Future<Outcome> played) throws Exception {
-        Outcome outcome = played.get();
+    private static void check(Attempt attempt, Future<LessonOutcome> played) throws Exception {
+        LessonOutcome outcome = played.get();
         assertThat(outcome.broken()).isEmpty();
         List<String> read = outcome.wrong().stream().map(FactResult::otherwise).toList();
         assertThat(read)

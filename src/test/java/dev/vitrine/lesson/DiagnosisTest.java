@@ -92,14 +92,14 @@ final class DiagnosisTest {
     void eachFaultHappensAndIsTheRightAnswer() throws Exception {
         int causes = ALL.causes().size();
         try (Rehearsal rehearsal = new Rehearsal(causes)) {
-            List<Future<Outcome>> played = new ArrayList<>();
+            List<Future<LessonOutcome>> played = new ArrayList<>();
             for (int number = 1; number <= causes; number++) {
                 List<Lesson.Step> steps = LESSON.inCase(number).chapters().getFirst().steps();
                 Chapter asked = new Chapter("", List.of(), steps.subList(0, steps.size() - 1));
                 played.add(rehearsal.play(LESSON.withChapters(List.of(asked)), LESSON.timings()));
             }
             for (int number = 1; number <= causes; number++) {
-                Outcome outcome = played.get(number - 1).get();
+                LessonOutcome outcome = played.get(number - 1).get();
                 String cause = ALL.withNumber(number).chosen().cause();
                 assertThat(outcome.broken()).as(cause).isEmpty();
                 assertThat(outcome.wrong()).as(cause).isEmpty();

@@ -36,15 +36,15 @@ final class HurriedLessonsTest {
                 .stream()
                 .map(LessonReader::read)
                 .map(lesson -> {
-                    Future<Outcome> real = play(lesson, false);
-                    Future<Outcome> hurried = play(lesson, true);
+                    Future<LessonOutcome> real = play(lesson, false);
+                    Future<LessonOutcome> hurried = play(lesson, true);
                     return DynamicTest.dynamicTest(
                             lesson.id(), () -> compare(hurried.get(), real.get()));
                 })
                 .toList();
     }
 
-    private static Future<Outcome> play(Lesson lesson, boolean isHurried) {
+    private static Future<LessonOutcome> play(Lesson lesson, boolean isHurried) {
         return REHEARSAL.play(
                 lesson,
                 lesson.timings(),
@@ -54,7 +54,7 @@ final class HurriedLessonsTest {
                 });
     }
 
-    private static void compare(Outcome hurried, Outcome real) {
+    private static void compare(LessonOutcome hurried, LessonOutcome real) {
         assertThat(real.broken()).as("in real time").isEmpty();
         assertThat(real.wrong()).as("in real time").isEmpty();
         assertThat(hurried.broken()).isEmpty();
@@ -64,7 +64,7 @@ final class HurriedLessonsTest {
     }
 
     /// The values of a fact that holds may differ by chance, for example the id of a leader.
-    private static List<String> facts(Outcome outcome) {
+    private static List<String> facts(LessonOutcome outcome) {
         return outcome.facts().stream()
                 .map(each -> each.fact().id() + ": " + (each.holds() ? "holds" : each.found()))
                 .toList();

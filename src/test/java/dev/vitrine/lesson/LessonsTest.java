@@ -57,7 +57,7 @@ final class LessonsTest {
     private static final LessonLibrary SHIPPED =
             new LessonLibrary(SCENARIOS, LessonLibrary.ENGLISH);
     private static final ExecutorService PLAYERS = Executors.newFixedThreadPool(AT_ONCE);
-    private static final Map<Lesson, Future<Outcome>> PLAYED = new LinkedHashMap<>();
+    private static final Map<Lesson, Future<LessonOutcome>> PLAYED = new LinkedHashMap<>();
 
     /// For each part of the state of a lesson that stopped.
     private static final int LINES_MAX = 40;
@@ -74,7 +74,7 @@ final class LessonsTest {
                 .forEach(lesson -> PLAYED.put(lesson, PLAYERS.submit(() -> play(lesson))));
     }
 
-    private static Outcome play(Lesson lesson) throws InterruptedException {
+    private static LessonOutcome play(Lesson lesson) throws InterruptedException {
         try (LiveLesson played = LiveLesson.start(lesson, lesson.timings())) {
             played.player().setTriesControls(true);
             PictureFaults pictures = new PictureFaults();
@@ -90,7 +90,7 @@ final class LessonsTest {
                             played.awaitState(step.guidance());
                         }
                     };
-            Outcome outcome =
+            LessonOutcome outcome =
                     Sweep.isWhole() && lesson.hasReferences()
                             ? ReferenceCheck.playOnLaptop(
                                     played, new Audience() {}, SHIPPED, pictures)
@@ -128,8 +128,8 @@ final class LessonsTest {
                                 each.getKey().id(), () -> holds(each.getKey(), each.getValue())));
     }
 
-    private static void holds(Lesson lesson, Future<Outcome> outcome) throws Exception {
-        Outcome played = outcome.get();
+    private static void holds(Lesson lesson, Future<LessonOutcome> outcome) throws Exception {
+        LessonOutcome played = outcome.get();
 
         assertThat(played.wrong()).isEmpty();
         assertThat(played.uncaused()).isEmpty();
@@ -142,7 +142,7 @@ final class LessonsTest {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void rightAnswersAreTheExpectedOnes() throws Exception {
         Map<String, Map<String, String>> found = new LinkedHashMap<>();
-        for (Map.Entry<Lesson, Future<Outcome>> each : PLAYED.entrySet()) {
+        for (Map.Entry<Lesson, Future<LessonOutcome>> each : PLAYED.entrySet()) {
             found.put(each.getKey().id(), each.getValue().get().answers());
         }
         Map<String, Map<String, String>> expected = read();

@@ -42,13 +42,13 @@ final class PuzzlesTest {
         int plays = Integer.getInteger("plays", 1);
         List<String> wrong = new ArrayList<>();
         try (Rehearsal rehearsal = new Rehearsal(AT_ONCE)) {
-            List<Future<Outcome>> runs =
+            List<Future<LessonOutcome>> runs =
                     lessons.stream()
                             .flatMap(each -> Collections.nCopies(plays, each).stream())
                             .map(each -> rehearsal.play(each, each.timings()))
                             .toList();
             for (int i = 0; i < runs.size(); i++) {
-                Outcome outcome = Rehearsal.outcome(runs.get(i));
+                LessonOutcome outcome = Rehearsal.outcome(runs.get(i));
                 if (outcome.passed() != passes || !outcome.broken().isEmpty()) {
                     wrong.add(
                             "%s, number %s: %s %s"

@@ -21,7 +21,7 @@ final class TeachersFactsTest {
         try (Player player =
                 Player.open(lesson, lesson.timings(), new EventHub(), ClusterConfig::repeatable)) {
             player.setHurrying(true);
-            Outcome outcome = player.play(new Audience() {});
+            LessonOutcome outcome = player.play(new Audience() {});
 
             assertThat(outcome.broken()).isEmpty();
             assertThat(outcome.wrong()).isEmpty();

@@ -60,7 +60,7 @@ final class TimingPresetTest {
                         }
                         """);
         try (Rehearsal rehearsal = new Rehearsal(1)) {
-            Outcome outcome = rehearsal.play(lesson, timings).get();
+            LessonOutcome outcome = rehearsal.play(lesson, timings).get();
             assertThat(outcome.broken()).isEmpty();
             assertThat(outcome.wrong()).isEmpty();
         }

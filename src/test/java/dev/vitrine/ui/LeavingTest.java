@@ -10,7 +10,7 @@ import dev.vitrine.cluster.workload.Workload;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.ClusterSetup;
@@ -175,7 +175,7 @@ final class LeavingTest {
                     }
 
                     @Override
-                    public void onEnd(Outcome outcome) {
+                    public void onEnd(LessonOutcome outcome) {
                         reached.completeExceptionally(new AssertionError(outcome.broken()));
                     }
                 },

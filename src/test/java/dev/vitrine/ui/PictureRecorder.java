@@ -8,7 +8,7 @@ import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.cluster.workload.Workload;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Consumed;
@@ -102,7 +102,7 @@ public final class PictureRecorder implements Audience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         broken = outcome.broken();
     }
 }

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.edit.ProposedFacts;
 import dev.vitrine.lesson.edit.ProposedQuestions;
@@ -256,7 +256,7 @@ final class StoriesJourneyTest {
         try (LiveLesson played = LiveLesson.start(lesson, lesson.timings())) {
             played.player().setHurrying(true);
             PictureFaults pictures = new PictureFaults();
-            Outcome outcome =
+            LessonOutcome outcome =
                     ReferenceCheck.playOnLaptop(
                             played, new Audience() {}, LessonLibrary.shipped("en"), pictures);
             assertThat(outcome.broken()).isEmpty();

@@ -91,8 +91,12 @@ final class StormTruthTest {
                                     AdminClientConfig.CLIENT_ID_CONFIG,
                                     "an-outsider"))) {
                 TreeMap<String, String> texts = said(admin);
-                // What is read is drawn a little later than it came while requests move.
-                Await.until("the rest is drawn", () -> drawn(open).get(GROUP).endsWith("lag 0"));
+                // The stage is behind the cluster while an episode plays or requests move.
+                Await.until(
+                        "the rest is drawn",
+                        () ->
+                                isAtRest(open.window().model().moment())
+                                        && drawn(open).get(GROUP).endsWith("lag 0"));
                 assertThat(Fx.on(() -> drawn(open))).isEqualTo(texts);
             }
         }

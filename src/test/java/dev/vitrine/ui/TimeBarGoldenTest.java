@@ -3,7 +3,7 @@ package dev.vitrine.ui;
 import dev.vitrine.Generated;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.panel.RunSlider.Mark;
-import dev.vitrine.ui.panel.RunSlider.Trouble;
+import dev.vitrine.ui.panel.RunSlider.TroubleSpan;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.panel.TimeBar.Run;
 import dev.vitrine.ui.panel.TimeBar.State;
@@ -34,7 +34,7 @@ final class TimeBarGoldenTest {
                             new Run(1, "Run 1, until 00:41", true),
                             new Run(2, "Run 2, forked from run 1 at 00:23", false)),
                     List.of(new Mark(23_000, "Run 2 was forked here.")),
-                    List.of(new Trouble(5_000, 12_000, "kitchen: 5 rebalances in 7.0 s")),
+                    List.of(new TroubleSpan(5_000, 12_000, "kitchen: 5 rebalances in 7.0 s")),
                     List.of(new Mark(17_000, "Broker 2 now leads orders-0.")));
 
     @Test

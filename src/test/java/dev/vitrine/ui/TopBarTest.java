@@ -144,7 +144,7 @@ class TopBarTest {
                                 trouble(""),
                                 trouble("")));
         bar.offerLessons(true);
-        bar.undoes(new Undo.Newest("Kill (broker 3)", true));
+        bar.showUndoAction(new Undo.Newest("Kill (broker 3)", true));
         bar.showDetails(true);
         bar.showScore(SCORE);
         resize(bar, width);

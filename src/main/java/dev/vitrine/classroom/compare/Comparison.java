@@ -6,8 +6,8 @@ import dev.vitrine.cluster.live.ClusterException;
 import dev.vitrine.cluster.workload.WorkloadException;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Measure;
-import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.SettingChange;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.run.player.Rehearsal;
@@ -61,7 +61,7 @@ public record Comparison(Lesson lesson, ChangeableSetting varied, int times) {
         List<Measure> measures = measures();
         Map<String, List<MeasuredRun>> byValue = new LinkedHashMap<>();
         try (Rehearsal rehearsal = new Rehearsal(atOnce)) {
-            List<Future<Outcome>> started = new ArrayList<>();
+            List<Future<LessonOutcome>> started = new ArrayList<>();
             for (int round = 0; round < times; round++) {
                 for (String value : varied.values()) {
                     MeasuredRun run = MeasuredRun.empty();
@@ -74,7 +74,7 @@ public record Comparison(Lesson lesson, ChangeableSetting varied, int times) {
                 }
             }
             int done = 0;
-            for (Future<Outcome> each : started) {
+            for (Future<LessonOutcome> each : started) {
                 Rehearsal.outcome(each);
                 progress.accept(++done);
             }

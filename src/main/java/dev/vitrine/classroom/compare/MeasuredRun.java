@@ -3,8 +3,8 @@ package dev.vitrine.classroom.compare;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.FactResult;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Measure;
-import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.LessonFailedException;
@@ -43,7 +43,7 @@ public record MeasuredRun(Map<Measure, Long> values, Set<String> troubles) {
             }
 
             @Override
-            public void onEnd(Outcome outcome) {
+            public void onEnd(LessonOutcome outcome) {
                 try {
                     measures.forEach(each -> take(player, each));
                 } catch (LessonFailedException e) {

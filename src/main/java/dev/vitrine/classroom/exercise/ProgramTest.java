@@ -7,7 +7,7 @@ import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.expression.Results;
 import dev.vitrine.lesson.expression.Results.Mismatch;
@@ -63,7 +63,7 @@ final class ProgramTest implements Audience, AutoCloseable {
 
     TestResult play() throws InterruptedException {
         player.setProgram(program);
-        Outcome outcome = player.play(this);
+        LessonOutcome outcome = player.play(this);
         long momentMs = momentMs();
         program.close();
         Failure failed = failure;
@@ -124,7 +124,7 @@ final class ProgramTest implements Audience, AutoCloseable {
 
     /// The last call in which the player knows the state.
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         Snapshot now = player.now();
         Results results = program.facts(now).results(exercise.writes());
         failure = program.failure().orElseGet(() -> failureOf(outcome, now));
@@ -162,7 +162,7 @@ final class ProgramTest implements Audience, AutoCloseable {
         };
     }
 
-    private @Nullable Failure failureOf(Outcome outcome, Snapshot now) {
+    private @Nullable Failure failureOf(LessonOutcome outcome, Snapshot now) {
         if (!outcome.broken().isEmpty()) {
             return awaited == null ? Failure.broken(outcome.broken()) : overdue(awaited, now);
         }

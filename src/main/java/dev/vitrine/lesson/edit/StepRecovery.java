@@ -5,7 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.edit.ProposedFacts.Fact;
 import dev.vitrine.lesson.expression.Conditions;
 import dev.vitrine.model.projection.finding.Troubles;
-import dev.vitrine.model.projection.outcome.Outcome;
+import dev.vitrine.model.projection.outcome.ActionOutcome;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -46,9 +46,9 @@ public record StepRecovery(String sentence, Optional<Fact> fact) {
     }
 
     private static Optional<StepRecovery> caughtUp(Snapshot before, Snapshot after) {
-        return Outcome.of(after)
+        return ActionOutcome.of(after)
                 .filter(each ->
-                        each.kind() == Outcome.Kind.CAUGHT_UP && each.atMs() > before.atMs())
+                        each.kind() == ActionOutcome.Kind.CAUGHT_UP && each.atMs() > before.atMs())
                 .map(each ->
                         new StepRecovery(
                                 say(each.text()),

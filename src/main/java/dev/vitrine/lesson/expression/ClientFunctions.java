@@ -95,7 +95,7 @@ record ClientFunctions(Snapshot snapshot, boolean hasProgram) {
     Value waitingMs(String client, String api) {
         return Value.of(
                 snapshot.messages().stream()
-                        .filter(each -> each.outcome() == Snapshot.Outcome.WAITING)
+                        .filter(each -> each.outcome() == Snapshot.RequestOutcome.WAITING)
                         .filter(each ->
                                 KafkaNames.isSameApi(each.api(), api) && is(client, each.from()))
                         .mapToLong(each -> Math.max(0, snapshot.atMs() - each.atMs()))

@@ -30,7 +30,7 @@ public record Route(String api, LinkEnd from, LinkEnd to, boolean toController, 
     }
 
     /// The route of a follower's fetches of one partition from its leader.
-    public static Route ofCopies(int follower, int leader, String partition) {
+    public static Route ofFollowerFetches(int follower, int leader, String partition) {
         return new Route("FETCH", LinkEnd.of(follower), LinkEnd.of(leader), false, partition);
     }
 

@@ -88,7 +88,7 @@ public final class AnswerMarks {
             Spot spot = answers.offered().get(index);
             List<Box> boxes = boxes(spot, stage.elements());
             for (int part = 0; part < boxes.size(); part++) {
-                Box ring = clearOfWords(spot, boxes.get(part));
+                Box ring = ringBounds(spot, boxes.get(part));
                 if (spot.isOffset()) {
                     // A solid line in the card's colour makes the dashes visible on a filled cell.
                     ring(spot, ring, Colour.CARD, OFFERED_WIDTH, Shape.Dash.SOLID);
@@ -114,7 +114,7 @@ public final class AnswerMarks {
 
     /// The bounds of a spot's ring. If a label runs across several cells, the ring surrounds the
     /// offset below the cell instead.
-    private Box clearOfWords(Spot spot, Box box) {
+    private Box ringBounds(Spot spot, Box box) {
         boolean hasWords =
                 stage.labels().stream()
                         .map(Shape.Label::box)

@@ -184,7 +184,7 @@ public record CardFit(
                 scene.hasConsumers()
                         || scene.chapterRefersTo(Sign.REPLICA_LIST)
                         || !ReplicaList.shown(scene).isEmpty(),
-                new BatchSigns(scene).areTheSubject());
+                new BatchSigns(scene).isLessonAboutBatches());
     }
 
     /// The geometry at the level RECORDS that gives the consumers' marks as much height as the

@@ -102,7 +102,7 @@ public final class Pins {
             SignMeaning meaning =
                     new SignMeaning(Sign.PIN, false, pin.subjects(), pin.offsets(), Colour.ACCENT);
             if (ends.size() > 1 && onArrow.isEmpty()) {
-                drawing.add(new Dropped(meaning, Dropped.Cause.NO_ARROW).element("pin-" + i));
+                drawing.add(new Dropped(meaning, Dropped.DropReason.NO_ARROW).element("pin-" + i));
             }
             drawing.sign(
                     "pin-" + i,
@@ -142,13 +142,13 @@ public final class Pins {
                     .forEach(each -> own.taken().reserve(each.bounds()));
         }
         boolean isLog = thing.role == DrawnElement.Role.REPLICA;
-        return written(text, thing.box, stage)
+        return existingLabelBounds(text, thing.box, stage)
                 .orElseGet(() -> own.draw(thing.box, isLog, text, Colour.ACCENT));
     }
 
     /// The bounds of a label inside `thing` that already has the pin's text; empty if there is
     /// none.
-    private static Optional<Box> written(String word, Box thing, Drawing stage) {
+    private static Optional<Box> existingLabelBounds(String word, Box thing, Drawing stage) {
         return stage.labels().stream()
                 .filter(label -> label.text().equalsIgnoreCase(word) && thing.contains(label.box()))
                 .map(label -> label.box().inset(-FRAME))

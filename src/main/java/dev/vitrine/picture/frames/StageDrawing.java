@@ -112,7 +112,7 @@ public final class StageDrawing {
                         input,
                         above.elements());
         if (!options.isLesson()) {
-            notOnTheirWay(moving, input);
+            drawTrafficNote(moving, input);
         }
         Drawing between = moving.drawing(input.width(), above.height());
         DrawingBuilder standing = new DrawingBuilder(measure);
@@ -122,7 +122,7 @@ public final class StageDrawing {
             ReferencedElements.of(
                             options.lit(),
                             joined(below.elements(), above.elements(), top.elements()))
-                    .light(standing);
+                    .drawRings(standing);
         }
         if (phase != null) {
             EpisodeMarks.draw(standing, above, arrangement.stations(), scene(), phase, input);
@@ -195,7 +195,7 @@ public final class StageDrawing {
     }
 
     /// Draws a note on the requests that wait, or on why no records travel.
-    private void notOnTheirWay(DrawingBuilder moving, DrawingInput input) {
+    private void drawTrafficNote(DrawingBuilder moving, DrawingInput input) {
         FrameTraffic traffic = input.snapshot().traffic();
         if (!HeldFrames.summary(traffic, true).isEmpty()) {
             frames(moving, traffic);

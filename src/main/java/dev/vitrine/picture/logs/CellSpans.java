@@ -45,7 +45,7 @@ record CellSpans(LogRow row, LogTrack track) {
     }
 
     /// Adds the element of a sign.
-    void name(Sign sign, Range span, String text, Box box, Colour colour) {
+    void addSign(Sign sign, Range span, String text, Box box, Colour colour) {
         ReplicaView log = row.log();
         Subject replica = new Subject.OfReplica(log.id().topic(), log.id().partition(), log.node());
         SignMeaning meaning = SignMeaning.of(sign, colour, replica).at(span.from(), span.to());

@@ -69,7 +69,7 @@ public record DeletedPlaces(LogRow row, LogTrack track) {
                             box.centreX(), below, why, TextStyle.NAME, Paint.of(colour), on);
                 }
             }
-            spans.name(Sign.DELETED, span, word, whole, Colour.TEXT);
+            spans.addSign(Sign.DELETED, span, word, whole, Colour.TEXT);
         }
     }
 }

@@ -35,7 +35,7 @@ public final class LogLabels {
     private final DrawingBuilder drawing;
 
     /// The x at which the next note after the cells starts.
-    private double free;
+    private double nextNoteX;
 
     public LogLabels(LogRow row, LogTrack track) {
         this.row = row;
@@ -43,7 +43,7 @@ public final class LogLabels {
         this.track = track;
         this.window = track.window();
         this.drawing = track.drawing();
-        this.free = window.x(Math.max(window.from(), row.end())) + NOTE_GAP;
+        this.nextNoteX = window.x(Math.max(window.from(), row.end())) + NOTE_GAP;
     }
 
     /// The colour of a label that has no colour of its own.
@@ -162,7 +162,7 @@ public final class LogLabels {
         boolean isBelow = last.y() >= box.bottom();
         if (cell.column() + 1 == (isBelow ? endBelow() : row.end()) && x + width <= box.right()) {
             write(x, last.centreY(), word, TextStyle.SMALL_STRONG, colour);
-            free = isBelow ? free : x + width + NOTE_GAP;
+            nextNoteX = isBelow ? nextNoteX : x + width + NOTE_GAP;
         } else if (isFreeBelow(last.right() - width)
                 && window.detail() != Detail.NAMED
                 && box.height() >= ROOMY_HEIGHT) {
@@ -192,12 +192,17 @@ public final class LogLabels {
     ///
     /// @return its box; null if it does not fit
     public @Nullable Box note(String text, TextStyle style, Colour colour) {
-        Box box = new Box(free, track.box().y(), drawing.width(text, style), track.box().height());
+        Box box =
+                new Box(
+                        nextNoteX,
+                        track.box().y(),
+                        drawing.width(text, style),
+                        track.box().height());
         if (box.right() > track.box().right()) {
             return null;
         }
-        write(free, box.centreY(), text, style, colour);
-        free = box.right() + NOTE_GAP;
+        write(nextNoteX, box.centreY(), text, style, colour);
+        nextNoteX = box.right() + NOTE_GAP;
         return box;
     }
 

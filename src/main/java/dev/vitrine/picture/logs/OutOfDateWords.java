@@ -82,7 +82,7 @@ public record OutOfDateWords(LogRow row, LogTrack track) {
                 drawing.labelCentred(
                         band.centreX(), y, lines.get(i), TextStyle.STRONG, letters, fill);
             }
-            spans.name(Sign.OUT_OF_DATE, span, say("out of date"), cells, Colour.MUTED);
+            spans.addSign(Sign.OUT_OF_DATE, span, say("out of date"), cells, Colour.MUTED);
         }
     }
 }

@@ -148,7 +148,7 @@ public final class RecordText {
     }
 
     /// Whether two records have the same key and the same non-empty content.
-    public static boolean saySame(RecordRow one, RecordRow other) {
+    public static boolean haveSameContent(RecordRow one, RecordRow other) {
         String content = withoutFilling(one);
         return !content.isEmpty()
                 && one.key().equals(other.key())

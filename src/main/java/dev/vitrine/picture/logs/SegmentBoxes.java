@@ -53,7 +53,7 @@ public record SegmentBoxes(
     }
 
     /// Captions that say more about the active segment, the longest first.
-    private List<String> more() {
+    private List<String> longerCaptions() {
         long end = row.log().logEndOffset();
         if (end > 0 && row.log().logStartOffset() == end) {
             return List.of(say("new active segment"), say("new, empty"), say("new"));
@@ -94,14 +94,16 @@ public record SegmentBoxes(
                         ? List.of(say("active segment"), say("active"))
                         : List.of(say("full segment"), say("full"));
         String caption = spans.fitting(captions, TextStyle.NAME, cells.width());
-        String longer = spans.fitting(isActive ? more() : List.of(), TextStyle.NAME, cells.width());
+        String longer =
+                spans.fitting(
+                        isActive ? longerCaptions() : List.of(), TextStyle.NAME, cells.width());
         if (!longer.isEmpty()) {
             caption = longer;
         }
         if (!caption.isEmpty()) {
             drawing.label(cells.x(), top + CAPTION / 2, caption, TextStyle.NAME, colour, fill);
         }
-        spans.name(
+        spans.addSign(
                 isActive ? Sign.ACTIVE_SEGMENT : Sign.SEGMENT,
                 span,
                 captions.getFirst(),

@@ -108,7 +108,7 @@ final class MovingShapes {
                 // colour.
                 leaving.removeIf(each -> each.id.equals(id));
             } else if (old == null) {
-                next.put(id, new Movement(takeBack(id), time));
+                next.put(id, new Movement(cancelFadeOut(id), time));
             } else if (!old.equals(there.shapes().get(i))
                     && (running == null || running.from != null)) {
                 next.put(id, new Movement(place(old, running, frameMs), time));
@@ -124,7 +124,7 @@ final class MovingShapes {
 
     /// Cancels a shape's fade-out, and returns the shape, so that it moves on from its old
     /// position. Null for a new shape.
-    private @Nullable Shape takeBack(Id id) {
+    private @Nullable Shape cancelFadeOut(Id id) {
         Leaving back = leaving.stream().filter(each -> each.id.equals(id)).findFirst().orElse(null);
         leaving.remove(back);
         return back == null ? null : back.shape;

@@ -18,7 +18,7 @@ public record BatchSigns(StageScene scene) {
 
     /// Whether the lesson is about batches: a text of the chapter refers to a sign of batching. In
     /// a lesson without references, the producers' settings decide.
-    public boolean areTheSubject() {
+    public boolean isLessonAboutBatches() {
         StageOptions options = scene.options();
         if (!options.isLesson()) {
             return false;
@@ -34,7 +34,7 @@ public record BatchSigns(StageScene scene) {
     /// settings, and lingering has been explained.
     public boolean showsSettings() {
         StageOptions options = scene.options();
-        return areTheSubject()
+        return isLessonAboutBatches()
                 || (options.explains(Term.LINGERING)
                         && settings().stream().map(BatchSettings::texts).distinct().count() > 1);
     }
@@ -46,14 +46,15 @@ public record BatchSigns(StageScene scene) {
         return scene.shows(Sign.LINGERING, new Subject.OfClient(producer.name()))
                 || (hasRoom
                         && !scene.isFocused()
-                        && areTheSubject()
+                        && isLessonAboutBatches()
                         && new BatchSettings(producer.settings()).lingerMs() >= READABLE_MS);
     }
 
     /// Whether stored batches have bars for their sizes.
     public boolean showsBytes() {
         return scene.shows(Sign.BATCH_BYTES)
-                || (areTheSubject() && settings().stream().anyMatch(BatchSettings::compresses));
+                || (isLessonAboutBatches()
+                        && settings().stream().anyMatch(BatchSettings::compresses));
     }
 
     private List<BatchSettings> settings() {

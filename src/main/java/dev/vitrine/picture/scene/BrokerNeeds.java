@@ -30,7 +30,8 @@ final class BrokerNeeds {
     /// Whether the chapter needs brokers on the stage.
     ///
     /// @param actions including those of earlier chapters, because a fault lasts
-    static boolean exist(List<Step> steps, List<Reference> references, List<Action> actions) {
+    static boolean needsBrokers(
+            List<Step> steps, List<Reference> references, List<Action> actions) {
         return references.stream().anyMatch(BrokerNeeds::namesBroker)
                 || actions.stream().anyMatch(BrokerNeeds::actsOnBroker)
                 || steps.stream().anyMatch(BrokerNeeds::pointsAtBroker);

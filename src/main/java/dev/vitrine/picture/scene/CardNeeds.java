@@ -68,21 +68,23 @@ public record CardNeeds(List<OfStep> steps, Set<String> withTables) {
 
     /// The most pixels that one step adds to the card of a producer.
     public int ofProducer(String name) {
-        return most(List.of(new Subject.OfClient(name)), sign -> pixels(sign, SignPlace.PRODUCER));
+        return maxAddedHeight(
+                List.of(new Subject.OfClient(name)), sign -> pixels(sign, SignPlace.PRODUCER));
     }
 
     /// The most pixels that one step adds to the card of a consumer.
     public int ofConsumer(ConsumerPlan plan) {
         // A static member always has its tag, so a reference adds only a line.
         boolean hasTag = plan.settings().containsKey(Membership.INSTANCE_ID);
-        return most(
+        return maxAddedHeight(
                 List.of(new Subject.OfClient(plan.name()), new Subject.OfGroup(plan.group())),
                 sign -> hasTag && sign == Sign.NAME_TAG ? LINE : pixels(sign, SignPlace.CONSUMER));
     }
 
     /// The most pixels that one step adds to the foot of a group's frame.
     public int ofGroup(String name) {
-        return most(List.of(new Subject.OfGroup(name)), sign -> pixels(sign, SignPlace.GROUP));
+        return maxAddedHeight(
+                List.of(new Subject.OfGroup(name)), sign -> pixels(sign, SignPlace.GROUP));
     }
 
     private static int pixels(Sign sign, SignPlace card) {
@@ -103,7 +105,7 @@ public record CardNeeds(List<OfStep> steps, Set<String> withTables) {
     /// The most pixels that one step adds for notes and a button.
     ///
     /// @param names the subjects by which a reference can mean the card, its own subject first
-    private int most(List<Subject> names, ToIntFunction<Sign> height) {
+    private int maxAddedHeight(List<Subject> names, ToIntFunction<Sign> height) {
         int most = 0;
         for (OfStep step : steps) {
             int notes =

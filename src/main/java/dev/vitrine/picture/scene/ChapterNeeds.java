@@ -124,7 +124,7 @@ public record ChapterNeeds(
                 CardNeeds.of(
                         actions.subList(0, before), chapter.steps(), lesson.referencesOfResults()),
                 chapter.diagnosis() != null
-                        || BrokerNeeds.exist(chapter.steps(), references, actions),
+                        || BrokerNeeds.needsBrokers(chapter.steps(), references, actions),
                 actions.subList(before, ofSteps).stream()
                         .anyMatch(Action.Reassign.class::isInstance),
                 actions.stream()

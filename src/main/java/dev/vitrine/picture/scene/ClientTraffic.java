@@ -60,7 +60,7 @@ public final class ClientTraffic {
             node = lastAsked(seen.sendsTo(), partition);
         } else if (pending(client, id) > 0
                 || (client.settings().containsKey("rate") && !client.delivery().isPaused())) {
-            node = believed(client, partition);
+            node = leaderInMetadata(client, partition);
         }
         Snapshot.Message failed = errors(client).get(id);
         return new Wire(
@@ -77,7 +77,9 @@ public final class ClientTraffic {
         int leader =
                 seen != null
                         ? lastAsked(seen.fetchesFrom(), partition)
-                        : now.isPaused(client) ? partition.leader() : believed(client, partition);
+                        : now.isPaused(client)
+                                ? partition.leader()
+                                : leaderInMetadata(client, partition);
         int node = client.readReplicas().getOrDefault(partition.id(), leader);
         return new Wire(client.name(), partition.id(), false, node, isCut(client, node), null);
     }
@@ -89,7 +91,7 @@ public final class ClientTraffic {
         return partition.past().selfLeaders().contains(node) ? node : partition.leader();
     }
 
-    private int believed(ClientView client, PartitionView partition) {
+    private int leaderInMetadata(ClientView client, PartitionView partition) {
         ClientMetadata known = now.metadataOf(client.name());
         // A client reports its metadata a moment after it has used it.
         boolean hasFetched =
@@ -152,7 +154,7 @@ public final class ClientTraffic {
         Set<TopicPartition> answered = new HashSet<>();
         for (Snapshot.Message each : now.messages().reversed()) {
             if (each.from().equals(client.name())
-                    && each.outcome() == Snapshot.Outcome.ANSWERED
+                    && each.outcome() == Snapshot.RequestOutcome.ANSWERED
                     && RequestApi.of(each.api()) == RequestApi.PRODUCE) {
                 for (TopicPartition id : each.about()) {
                     if (answered.add(id)

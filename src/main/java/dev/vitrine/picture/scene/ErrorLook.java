@@ -25,7 +25,7 @@ public enum ErrorLook {
 
     /// @param error Kafka's name of the error
     public static ErrorLook of(String error) {
-        return UnknownOutcome.follows(error) ? UNCONFIRMED : REFUSED;
+        return UnknownOutcome.isUnknownAfter(error) ? UNCONFIRMED : REFUSED;
     }
 
     public String word() {

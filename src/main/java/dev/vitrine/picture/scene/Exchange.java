@@ -305,7 +305,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
     /// The label for the broker's answer, or for the producer's wait; empty for neither.
     public String answer(StageOptions options) {
         if (!error().isEmpty()) {
-            return UnknownOutcome.follows(error()) ? unconfirmed() : refusal(options);
+            return UnknownOutcome.isUnknownAfter(error()) ? unconfirmed() : refusal(options);
         }
         return switch (kind) {
             case WAITING -> say("no answer yet");

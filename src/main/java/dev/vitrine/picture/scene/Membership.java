@@ -104,7 +104,7 @@ public record Membership(StageClient client) {
     }
 
     /// The partitions that the consumer gave up last.
-    public List<TopicPartition> had() {
+    public List<TopicPartition> lastOwned() {
         List<Hold> holds = holds();
         return holds.isEmpty() ? List.of() : endedSince(holds, holds.getLast().toMs());
     }

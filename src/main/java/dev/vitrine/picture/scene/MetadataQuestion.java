@@ -8,7 +8,7 @@ import dev.vitrine.model.projection.snapshot.Delivery.Attempt;
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.model.projection.snapshot.Subject;
 
 import java.util.List;
@@ -29,7 +29,7 @@ final class MetadataQuestion {
         }
         ClientMetadata.Leader leader = metadata.leaders().getFirst();
         for (Message each : scene.snapshot().messages().reversed()) {
-            if (each.from().equals(producer.name()) && each.outcome() == Outcome.ANSWERED) {
+            if (each.from().equals(producer.name()) && each.outcome() == RequestOutcome.ANSWERED) {
                 if (each.isError()) {
                     // A refusal can name the leader, too.
                     return Optional.empty();

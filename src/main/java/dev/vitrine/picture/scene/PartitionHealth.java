@@ -36,7 +36,7 @@ public enum PartitionHealth {
     }
 
     /// The partitions on a node, unhealthy ones first, otherwise in their usual order.
-    public static List<PartitionView> first(StageScene scene, NodeView node) {
+    public static List<PartitionView> unhealthyFirst(StageScene scene, NodeView node) {
         return scene.rowsOn(node.id()).stream()
                 .sorted(Comparator.comparing(partition -> of(scene, node, partition)))
                 .toList();
@@ -51,7 +51,7 @@ public enum PartitionHealth {
     }
 
     /// The text that counts the partitions that do not fit.
-    public static String rest(long troubled, long healthy) {
+    public static String overflowText(long troubled, long healthy) {
         String well = say("%s healthy {partition|partitions}", NumberFormats.grouped(healthy));
         if (troubled == 0) {
             return "+ " + well;

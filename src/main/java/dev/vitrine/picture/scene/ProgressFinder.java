@@ -40,7 +40,7 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
         long passed = 0;
         long knownFrom = isKnown && !clients.isEmpty() ? 0 : Long.MAX_VALUE;
         if (position != null) {
-            passed = firstToCome(id, position, position.next());
+            passed = firstUndeliveredOffset(id, position, position.next());
             if (!scene.options().isLesson()) {
                 // A commit can come before the consumer reports its reads, and would seem to skip
                 // records.
@@ -67,7 +67,9 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
                 (lag != null && owner(group, lag) != null)
                         || clients.stream()
                                 .anyMatch(each ->
-                                        scene.snapshot().chosenBy(each.name()).contains(id)),
+                                        scene.snapshot()
+                                                .manuallyAssignedPartitions(each.name())
+                                                .contains(id)),
                 clients,
                 reads,
                 position == null ? -1 : restart(id, position),
@@ -102,7 +104,7 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
 
     /// The first offset that has not arrived at the consumer in the picture; otherwise `next`. The
     /// ledger knows a read before the consumer reports it, and only the report starts the transfer.
-    private long firstToCome(TopicPartition id, GroupPosition position, long next) {
+    private long firstUndeliveredOffset(TopicPartition id, GroupPosition position, long next) {
         long first = scene.firstOnTheWay(id, position.consumer(), next);
         ClientView consumer = scene.snapshot().client(position.consumer());
         boolean travels = !scene.isStill();
@@ -149,7 +151,7 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
                 return lag.committed();
             }
             long next = log == null ? position.next() : log.afterMarkers(position.next());
-            return firstToCome(lag.id(), position, next);
+            return firstUndeliveredOffset(lag.id(), position, next);
         }
         // An external consumer fetches ahead of its work, so its position is unknown.
         return owner.inApp() ? lag.committed() : -1;

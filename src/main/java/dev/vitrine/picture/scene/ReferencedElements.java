@@ -163,7 +163,7 @@ public record ReferencedElements(Reference reference, List<DrawnElement> element
                 return which + " is not on the stage. " + end.advice(all, howToWait);
             }
         }
-        if (isDropped(Dropped.Cause.NO_ROOM, all)) {
+        if (isDropped(Dropped.DropReason.NO_ROOM, all)) {
             return "It has no room. " + fewer;
         }
         boolean areThere =
@@ -218,7 +218,7 @@ public record ReferencedElements(Reference reference, List<DrawnElement> element
     /// Whether the stage has dropped the referenced sign, or a part of it, for this cause.
     ///
     /// @param all the elements of the drawing
-    public boolean isDropped(Dropped.Cause cause, List<DrawnElement> all) {
+    public boolean isDropped(Dropped.DropReason cause, List<DrawnElement> all) {
         return all.stream()
                 .anyMatch(each ->
                         each.value() instanceof Dropped dropped
@@ -245,7 +245,7 @@ public record ReferencedElements(Reference reference, List<DrawnElement> element
     }
 
     /// Draws a ring around each element.
-    public void light(DrawingBuilder drawing) {
+    public void drawRings(DrawingBuilder drawing) {
         Paint paint = Paint.of(colour());
         for (DrawnElement each : elements) {
             Box ring = each.bounds().inset(-RING_GAP);

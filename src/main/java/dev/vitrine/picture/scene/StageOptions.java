@@ -46,7 +46,7 @@ public record StageOptions(
             new StageOptions(false, EnumSet.allOf(Term.class), List.of());
 
     /// The terms that stay unexplained even in a lesson that shows all labels.
-    private static final Set<Term> BESIDE_LESSONS = EnumSet.of(Term.PORT, Term.INTERNAL_TOPIC);
+    private static final Set<Term> OMITTED_IN_LESSONS = EnumSet.of(Term.PORT, Term.INTERNAL_TOPIC);
 
     public StageOptions {
         EnumSet<Term> inOrder = EnumSet.noneOf(Term.class);
@@ -105,7 +105,7 @@ public record StageOptions(
         puzzle.prevention()
                 .mayChange()
                 .forEach(each -> Term.called(each.setting()).ifPresent(terms::add));
-        terms.removeAll(BESIDE_LESSONS);
+        terms.removeAll(OMITTED_IN_LESSONS);
         // The high watermark's label would take the line of the marks for read records.
         terms.remove(Term.HIGH_WATERMARK);
         // A student can open a puzzle before the lesson on rebalances, which explains generations.
@@ -168,6 +168,7 @@ public record StageOptions(
     }
 
     public boolean explains(Term term) {
-        return terms.contains(term) && !(isLesson && showsAll() && BESIDE_LESSONS.contains(term));
+        return terms.contains(term)
+                && !(isLesson && showsAll() && OMITTED_IN_LESSONS.contains(term));
     }
 }

@@ -68,14 +68,14 @@ public final class Palette {
 
     /// Converts a paint that was made for the `other` palette, by replacing that palette's pale
     /// share with this palette's.
-    public Paint inPlaceOf(Paint paint, Palette other) {
+    public Paint convertFrom(Paint paint, Palette other) {
         Paint base = paint.base();
         return base == null
                 ? paint
                 : Paint.mix(
                         paint.colour(),
                         paint.share() == other.paleShare ? paleShare : paint.share(),
-                        inPlaceOf(base, other));
+                        convertFrom(base, other));
     }
 
     /// The share of the partition's hue in a follower's cell, 0 to 1.

@@ -36,7 +36,7 @@ final class ShortName {
         // Ignore names that extend this name: their short forms show their own ends.
         List<String> others = all.stream().filter(each -> !each.startsWith(name)).toList();
         ShortName shortName = new ShortName(name, others, fits);
-        int shared = others.stream().mapToInt(shortName::shared).max().orElse(0);
+        int shared = others.stream().mapToInt(shortName::commonPrefixLength).max().orElse(0);
         boolean isClear = shared < LETTERS_MIN || shared + LETTERS_MIN < cut.length();
         String text = isClear ? "" : shortName.differingAt(shared);
         return text.isEmpty() ? cut : text;
@@ -80,7 +80,10 @@ final class ShortName {
                 break;
             }
             int place =
-                    shared(alike.stream().max(Comparator.comparingInt(this::shared)).orElseThrow());
+                    commonPrefixLength(
+                            alike.stream()
+                                    .max(Comparator.comparingInt(this::commonPrefixLength))
+                                    .orElseThrow());
             kept = with(kept, Math.max(wordAt(place), place - LETTERS_MIN + 1), LETTERS_MIN);
         }
         return kept;
@@ -156,7 +159,7 @@ final class ShortName {
     }
 
     /// The length of the prefix that the other name shares with this name.
-    private int shared(String other) {
+    private int commonPrefixLength(String other) {
         int most = Math.min(name.length(), other.length());
         int count = 0;
         while (count < most && name.charAt(count) == other.charAt(count)) {

@@ -31,7 +31,7 @@ public final class TakenPlaces {
     private final List<DrawingBuilder> layers;
 
     /// The number of shapes of each layer that are already indexed.
-    private final int[] read;
+    private final int[] indexedCounts;
 
     private final Map<Integer, List<Taken>> bands = new HashMap<>();
 
@@ -46,7 +46,7 @@ public final class TakenPlaces {
     private TakenPlaces(@Nullable TakenPlaces resting, DrawingBuilder[] layers) {
         this.resting = resting;
         this.layers = List.of(layers);
-        this.read = new int[layers.length];
+        this.indexedCounts = new int[layers.length];
     }
 
     /// A new index for one frame, which adds an animated layer on top of this index.
@@ -156,12 +156,12 @@ public final class TakenPlaces {
     }
 
     private void readLayers() {
-        for (int layer = 0; layer < read.length; layer++) {
+        for (int layer = 0; layer < indexedCounts.length; layer++) {
             List<Shape> shapes = layers.get(layer).shapes();
-            for (; read[layer] < shapes.size(); read[layer]++) {
-                Shape shape = shapes.get(read[layer]);
+            for (; indexedCounts[layer] < shapes.size(); indexedCounts[layer]++) {
+                Shape shape = shapes.get(indexedCounts[layer]);
                 for (Box box : boxes(shape)) {
-                    add(new Taken((long) layer << Integer.SIZE | read[layer], box, shape));
+                    add(new Taken((long) layer << Integer.SIZE | indexedCounts[layer], box, shape));
                 }
             }
         }

@@ -5,9 +5,9 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.SignMeaning;
 
 /// The value of an invisible element, which reports that a text refers to a sign that is not drawn.
-public record Dropped(SignMeaning meaning, Cause cause) implements DrawnElement.Value {
+public record Dropped(SignMeaning meaning, DropReason cause) implements DrawnElement.Value {
 
-    public enum Cause {
+    public enum DropReason {
         NO_ROOM,
         /// A pin shows only its label, because its arrow does not fit.
         NO_ARROW

@@ -122,7 +122,7 @@ public final class Owners {
     }
 
     /// Whether a sign is about a client that has no card.
-    public boolean lacksItsThing(SignMeaning sign) {
+    public boolean lacksClientCard(SignMeaning sign) {
         List<Subject> own = ownersOf(sign);
         return !own.isEmpty()
                 && own.getFirst() instanceof Subject.OfClient
@@ -130,7 +130,7 @@ public final class Owners {
     }
 
     public boolean fits(SignMeaning sign, Box place) {
-        return !lacksItsThing(sign) && mistakenFor(sign, place).isEmpty();
+        return !lacksClientCard(sign) && mistakenFor(sign, place).isEmpty();
     }
 
     private double distance(Subject thing, Box place) {

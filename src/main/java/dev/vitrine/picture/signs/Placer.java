@@ -202,7 +202,7 @@ public final class Placer {
                                 .filter(box ->
                                         line.width() > 0
                                                 && box.height() == DrawingBuilder.PILL_HEIGHT
-                                                && isAtItsThing(note, box));
+                                                && isNearOwner(note, box));
                 if (free.isPresent()) {
                     Box box = free.get();
                     drawing.add(
@@ -234,9 +234,9 @@ public final class Placer {
                                 .anyMatch(it ->
                                         it instanceof Subject.OfPartition
                                                 || it instanceof Subject.OfReplica);
-        if (!callOut(each, area, place -> isAtItsThing(note, place))
+        if (!callOut(each, area, place -> isNearOwner(note, place))
                 && (isAboutRow || !callOut(each, area, _ -> true))) {
-            drawing.add(new Dropped(note.meaning(), Dropped.Cause.NO_ROOM).element(note.id()));
+            drawing.add(new Dropped(note.meaning(), Dropped.DropReason.NO_ROOM).element(note.id()));
         }
     }
 
@@ -297,7 +297,7 @@ public final class Placer {
         }
     }
 
-    private boolean isAtItsThing(Note note, Box place) {
+    private boolean isNearOwner(Note note, Box place) {
         if (owners == null) {
             owners = new Owners(drawing.elements());
         }
@@ -335,7 +335,7 @@ public final class Placer {
         for (Place place : places) {
             Optional<Box> free =
                     find(place, width, height)
-                            .filter(box -> cells != null || isAtItsThing(note, box));
+                            .filter(box -> cells != null || isNearOwner(note, box));
             if (free.isPresent()) {
                 Box box = paint(note, text, free.get(), place.on(), cells);
                 written.add(note.forms());

@@ -115,7 +115,7 @@ public final class StageMeasure {
                             faults.add(
                                     "texts touch: '%s' and '%s'"
                                             .formatted(label.text(), other.text())));
-            Shape across = across(label);
+            Shape across = shapeCrossing(label);
             if (across != null) {
                 faults.add(
                         "a %s runs through '%s'"
@@ -147,7 +147,7 @@ public final class StageMeasure {
         List<String> faults = new ArrayList<>();
         signs().forEach(sign -> {
             if (sign.value() instanceof SignMeaning meaning) {
-                if (owners.lacksItsThing(meaning)) {
+                if (owners.lacksClientCard(meaning)) {
                     faults.add("'%s' is shown without its client".formatted(sign.text()));
                 }
                 owners.mistakenFor(meaning, sign.bounds())
@@ -252,7 +252,7 @@ public final class StageMeasure {
 
     /// The topmost line or frame edge that crosses the label; null for none. A filled plate hides
     /// the shapes painted before it.
-    private @Nullable Shape across(Shape.Label label) {
+    private @Nullable Shape shapeCrossing(Shape.Label label) {
         Box letters = label.box().inset(GRAZE);
         Shape across = null;
         for (Shape shape : shapes) {

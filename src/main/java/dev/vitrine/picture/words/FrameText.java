@@ -8,7 +8,7 @@ import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.FrameTraffic;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.picture.shapes.NumberFormats;
 
 import org.jspecify.annotations.Nullable;
@@ -85,7 +85,7 @@ public final class FrameText {
                 bytes.responseBytes(),
                 0,
                 frame.sinceMs(),
-                Outcome.WAITING,
+                RequestOutcome.WAITING,
                 -1,
                 "",
                 false);

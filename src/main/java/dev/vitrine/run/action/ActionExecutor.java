@@ -168,7 +168,7 @@ public final class ActionExecutor {
         if (!scripted) {
             limits.accept(action);
         }
-        return logged(action, scripted);
+        return runAndLog(action, scripted);
     }
 
     /// Runs a user's action. A client that runs already is stopped first, and starts again with the
@@ -182,9 +182,9 @@ public final class ActionExecutor {
         String client = action.startedClient();
         return UserRequest.call(_ -> {
             if (workload.clients().contains(client)) {
-                logged(new Action.StopClient(client), false);
+                runAndLog(new Action.StopClient(client), false);
             }
-            return logged(action, false);
+            return runAndLog(action, false);
         });
     }
 
@@ -227,11 +227,11 @@ public final class ActionExecutor {
                         && workload.clients().contains(name)) {
                     startOf(name).ifPresent(start -> stopped.put(name, start));
                 }
-                logged(action, false).join();
+                runAndLog(action, false).join();
             }
         } catch (RuntimeException e) {
             workload.clients().forEach(stopped::remove);
-            stopped.values().forEach(start -> logged(start, false).join());
+            stopped.values().forEach(start -> runAndLog(start, false).join());
             throw e;
         }
     }
@@ -254,21 +254,21 @@ public final class ActionExecutor {
         }
     }
 
-    private CompletableFuture<Void> logged(Action action, boolean scripted) {
+    private CompletableFuture<Void> runAndLog(Action action, boolean scripted) {
         // A change of the time has no outcome, and a saved lesson leaves it out.
         return scripted || action instanceof Action.Time
-                ? begunAndLogged(action, scripted, false)
+                ? beginAndLog(action, scripted, false)
                 : UserRequest.call(
-                        request -> actionLog.whileUnderWay(() -> loggedIn(request, action)));
+                        request -> actionLog.whileUnderWay(() -> runInRequest(request, action)));
     }
 
-    private CompletableFuture<Void> loggedIn(UserRequest request, Action action) {
+    private CompletableFuture<Void> runInRequest(UserRequest request, Action action) {
         if (!request.hasBegun()) {
             workload.publish(new Event.ActionBegan(Event.OUTSIDE, cluster.clock().nowMs()));
         }
         Optional<ActionReport> report = ActionReport.of(action);
         report.filter(it -> it.action().isRequest()).ifPresent(this::publish);
-        CompletableFuture<Void> effect = begunAndLogged(action, false, request.hasBegun());
+        CompletableFuture<Void> effect = beginAndLog(action, false, request.hasBegun());
         request.add(
                 action, all -> workload.publish(RequestReport.of(all, cluster.clock().nowMs())));
         report.filter(it -> !it.action().isRequest()).ifPresent(this::publish);
@@ -281,8 +281,7 @@ public final class ActionExecutor {
                         Event.OUTSIDE, cluster.clock().nowMs(), report.action(), report.name()));
     }
 
-    private CompletableFuture<Void> begunAndLogged(
-            Action action, boolean scripted, boolean follows) {
+    private CompletableFuture<Void> beginAndLog(Action action, boolean scripted, boolean follows) {
         long atMs = cluster.clock().nowMs();
         BothSides both = sides;
         CompletableFuture<Void> effect = both == null ? begin(action) : both.begin(action);
@@ -292,7 +291,7 @@ public final class ActionExecutor {
 
     /// Rejects a fault that would have no effect. An unknown node passes for any role, because the
     /// cluster reports that it is missing.
-    private Fault checked(Fault fault) {
+    private Fault rejectIfIneffective(Fault fault) {
         var nodes = cluster.nodes();
         new IdleFaults(
                         id ->
@@ -312,7 +311,7 @@ public final class ActionExecutor {
     private CompletableFuture<Void> begin(Action action) {
         switch (action) {
             case Action.Break(FaultTemplate template) -> {
-                return cluster.apply(checked(template.fault()));
+                return cluster.apply(rejectIfIneffective(template.fault()));
             }
             case Action.Time(var command) -> {
                 return cluster.apply(command);
@@ -327,11 +326,11 @@ public final class ActionExecutor {
             case Action.AddBroker() -> cluster.addBroker();
             case Action.Administrative request -> sendAndWait(request);
             case Action.StartProducer(var plan) ->
-                    workload.startProducer(plan.with(BOOTSTRAP, firstAddress(plan.settings())));
+                    workload.startProducer(plan.with(BOOTSTRAP, bootstrapAddress(plan.settings())));
             case Action.StartConsumer(var plan) ->
                     workload.startConsumer(
                             plan.withDefaults(timings.settings(TimingPreset.Where.CONSUMER))
-                                    .with(BOOTSTRAP, firstAddress(plan.settings())));
+                                    .with(BOOTSTRAP, bootstrapAddress(plan.settings())));
             case Action.StopClient(String client) -> workload.stop(client);
             case Action.CrashClient(String client) -> workload.crash(client);
             case Action.PauseClient(String client) -> workload.pause(client);
@@ -361,7 +360,7 @@ public final class ActionExecutor {
     /// The bootstrap address of a client. `broker 2` becomes that broker's address, and an address
     /// must belong to this cluster. Empty if the setting is absent: the client then knows all
     /// brokers.
-    private String firstAddress(Map<String, String> settings) {
+    private String bootstrapAddress(Map<String, String> settings) {
         String named = settings.getOrDefault(BOOTSTRAP, "");
         if (!named.startsWith(BROKER)) {
             if (!named.isEmpty() && !List.of(cluster.bootstrap().split(",")).contains(named)) {
@@ -435,7 +434,7 @@ public final class ActionExecutor {
             case Action.SendRecord(var record) -> workload.hand().send(record);
             case Action.Configure set when set.owner() instanceof Owner.Producer(String name) -> {
                 ProducerPlan plan = set.in(workload.producer(name).plan());
-                workload.restartProducer(plan.with(BOOTSTRAP, firstAddress(plan.settings())));
+                workload.restartProducer(plan.with(BOOTSTRAP, bootstrapAddress(plan.settings())));
             }
             case Action.Configure configure when configure.restartsBrokers() ->
                     brokersOf(configure.owner()).forEach(broker -> restart(broker, configure));

@@ -74,6 +74,6 @@ record BrokerRemoval(Cluster cluster, Administrator administrator, int broker) {
                                             + name
                                             + " has no leader");
                 });
-        return plan.off(broker);
+        return plan.planMovesOff(broker);
     }
 }

@@ -26,7 +26,7 @@ public record ReplicaMoves(List<Replicas> partitions, List<Integer> running) {
 
     /// Plans the moves that empty a broker. Each replica goes to the running broker with the fewest
     /// replicas. Call [#stuckOn] first.
-    public List<Replicas> off(int broker) {
+    public List<Replicas> planMovesOff(int broker) {
         Map<Integer, Integer> loads = loads();
         List<Replicas> moves = new ArrayList<>();
         for (Replicas each : on(broker).toList()) {

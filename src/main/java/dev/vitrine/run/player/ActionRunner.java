@@ -140,7 +140,7 @@ final class ActionRunner {
             // Replaces the text about the pause.
             audience.onAction(action.text());
         }
-        makeRoom(action);
+        stopClientWithSameName(action);
         awaitEarlierCommits(action);
         execute(action, true);
         script.add(action);
@@ -164,7 +164,7 @@ final class ActionRunner {
     }
 
     /// Stops a client of the user that has the name of the lesson's next client.
-    private void makeRoom(Action action) throws InterruptedException {
+    private void stopClientWithSameName(Action action) throws InterruptedException {
         String client = action.startedClient();
         if (!client.isEmpty() && !script.isRunning(client) && !hasEffect(action)) {
             execute(new Action.StopClient(client), true);
@@ -188,7 +188,7 @@ final class ActionRunner {
             sendSlowly(send, scripted);
         } else if (!hasEffect(action)) {
             awaitStopped(action);
-            awaitLeft(action);
+            awaitStoppedMembersGone(action);
             CompletableFuture<Void> effect = executor.execute(action, scripted);
             if (action instanceof Action.Unawaited) {
                 unawaited.add(effect);
@@ -258,7 +258,7 @@ final class ActionRunner {
 
     /// Before an offset reset, waits until stopped consumers have left the group. A closed consumer
     /// is still a member for a moment, and a crashed consumer until its session timeout is over.
-    private void awaitLeft(Action action) throws InterruptedException {
+    private void awaitStoppedMembersGone(Action action) throws InterruptedException {
         if (action instanceof Action.SetOffsets(NewOffsets offsets)) {
             observer.await(now -> !isOnlyLeaving(now, offsets.group()), LEAVE_MS_MAX);
         }

@@ -9,7 +9,7 @@ import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
@@ -157,7 +157,7 @@ public interface Audience {
     /// The player has pressed the controls of the last step, see [Player#setTriesControls].
     default void onTried(Step last) {}
 
-    default void onEnd(Outcome outcome) {}
+    default void onEnd(LessonOutcome outcome) {}
 
     /// A wait has timed out. The lines are the findings about the subjects of its condition, in
     /// English.

@@ -10,7 +10,7 @@ import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.challenge.Activity;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
@@ -108,7 +108,7 @@ final class ChallengeRun {
             runner.execute(new Action.Settle(false), true);
         } else {
             settle(audience);
-            goOn();
+            resumeProducers();
         }
     }
 
@@ -157,7 +157,7 @@ final class ChallengeRun {
     }
 
     /// Resumes the producers that `settle` has paused.
-    void goOn() throws InterruptedException {
+    void resumeProducers() throws InterruptedException {
         for (String client : stopped) {
             runner.execute(new Action.ResumeClient(client), true);
         }
@@ -166,7 +166,7 @@ final class ChallengeRun {
 
     /// The test is over, and the student may try everything. The audience gets the references of
     /// the texts that explain the result.
-    void end(Outcome outcome, Audience audience) {
+    void end(LessonOutcome outcome, Audience audience) {
         executor.setLimits(_ -> {});
         audience.onReferences(
                 outcome.passed()

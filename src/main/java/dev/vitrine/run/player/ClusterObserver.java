@@ -455,7 +455,8 @@ final class ClusterObserver implements AutoCloseable {
 
     private ExpressionEvaluator facts(Snapshot now) {
         if (goal != null) {
-            goal.look(cluster.clock().nowMs(), names -> new ExpressionEvaluator(input(now, names)));
+            goal.checkGoal(
+                    cluster.clock().nowMs(), names -> new ExpressionEvaluator(input(now, names)));
             named.put(Puzzle.REACHED, Value.of(goal.isReached()));
         }
         return onRight == null
@@ -487,7 +488,7 @@ final class ClusterObserver implements AutoCloseable {
 
     /// An evaluator that does not read the logs and has its own copy of the named values, so that
     /// it can be used later.
-    ExpressionEvaluator keptFacts() {
+    ExpressionEvaluator detachedFacts() {
         return factsWithoutLogs(new TreeMap<>(named));
     }
 

@@ -9,7 +9,7 @@ import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
@@ -168,7 +168,7 @@ public abstract class ForwardingAudience implements Audience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         next().onEnd(outcome);
     }
 

@@ -44,7 +44,7 @@ public final class GoalWatch {
     /// Checks the goal, unless it is reached or the last check was too recent.
     ///
     /// @param withNames creates an evaluator for the present state with these named values
-    void look(long nowMs, Function<Map<String, Value>, ExpressionEvaluator> withNames) {
+    void checkGoal(long nowMs, Function<Map<String, Value>, ExpressionEvaluator> withNames) {
         if (isReached || (hasNames && nowMs - lookedAtMs < LOOK_MS)) {
             return;
         }

@@ -19,8 +19,8 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.LessonCluster;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Measure;
-import dev.vitrine.lesson.Outcome;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
@@ -238,7 +238,7 @@ public final class Player implements AutoCloseable {
     /// An evaluator that keeps the present snapshot and named values, for later use. Only its
     /// ledger continues to change. For the audience, on the player's thread.
     public ExpressionEvaluator values() {
-        return observer.keptFacts();
+        return observer.detachedFacts();
     }
 
     /// Sets the student's program, for the test of an exercise.
@@ -256,7 +256,7 @@ public final class Player implements AutoCloseable {
     /// Plays the lesson from start to end on the caller's thread. Can be called only once.
     ///
     /// @throws InterruptedException when the thread is interrupted, which ends the lesson
-    public Outcome play(Audience audience) throws InterruptedException {
+    public LessonOutcome play(Audience audience) throws InterruptedException {
         // Close the observer at the end, unless the controls need it after the lesson.
         try (var _ = lesson.trial().hasControls() ? null : observer) {
             observer.setAudience(audience);
@@ -264,7 +264,7 @@ public final class Player implements AutoCloseable {
         }
     }
 
-    private Outcome playAll(Audience audience) throws InterruptedException {
+    private LessonOutcome playAll(Audience audience) throws InterruptedException {
         long beganMs = cluster.clock().nowMs();
         String broken = "";
         try {
@@ -304,8 +304,8 @@ public final class Player implements AutoCloseable {
             broken = String.valueOf(e.getMessage());
         }
         addNotReached();
-        Outcome outcome =
-                new Outcome(
+        LessonOutcome outcome =
+                new LessonOutcome(
                         lesson.id(),
                         run.timings(),
                         List.copyOf(results),
@@ -577,7 +577,7 @@ public final class Player implements AutoCloseable {
                 }
             }
             if (tested != null) {
-                tested.goOn();
+                tested.resumeProducers();
             }
         } finally {
             observer.stopChecks(checks);

@@ -3,7 +3,7 @@ package dev.vitrine.run.player;
 import dev.vitrine.cluster.live.ClusterException;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.TimingPreset;
 
 import java.util.concurrent.ExecutionException;
@@ -27,12 +27,12 @@ public final class Rehearsal implements AutoCloseable {
 
     /// Plays a lesson as soon as possible. The future fails with a
     /// [dev.vitrine.cluster.live.ClusterException] if the cluster cannot start.
-    public Future<Outcome> play(Lesson lesson, TimingPreset timings) {
+    public Future<LessonOutcome> play(Lesson lesson, TimingPreset timings) {
         return play(lesson, timings, player -> new Audience() {});
     }
 
     /// Plays a lesson for the audience that the function creates from its player.
-    public Future<Outcome> play(
+    public Future<LessonOutcome> play(
             Lesson lesson, TimingPreset timings, Function<Player, Audience> audience) {
         return stages.submit(() -> {
             try (Player player = Player.open(lesson, timings, new EventHub(), config -> config)) {
@@ -45,7 +45,7 @@ public final class Rehearsal implements AutoCloseable {
     /// Waits until a lesson has been played.
     ///
     /// @throws ClusterException with one sentence if its cluster could not start
-    public static Outcome outcome(Future<Outcome> run) throws InterruptedException {
+    public static LessonOutcome outcome(Future<LessonOutcome> run) throws InterruptedException {
         try {
             return run.get();
         } catch (ExecutionException e) {

@@ -5,7 +5,7 @@ import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.CodePage;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -100,7 +100,7 @@ public final class StepSkip extends ForwardingAudience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         arrive();
         user.onEnd(outcome);
     }

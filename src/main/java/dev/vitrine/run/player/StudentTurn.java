@@ -132,10 +132,10 @@ final class StudentTurn {
     boolean isOutOfOrder() {
         List<Action> log = since().toList();
         for (int later = 1; later < actions.size(); later++) {
-            int laterAt = placeIn(log, later);
+            int laterAt = indexInLog(log, later);
             for (int earlier = 0; laterAt >= 0 && earlier < later; earlier++) {
                 if (TurnOrder.mustFollow(actions, earlier, later)
-                        && (!done.contains(earlier) || placeIn(log, earlier) > laterAt)) {
+                        && (!done.contains(earlier) || indexInLog(log, earlier) > laterAt)) {
                     return true;
                 }
             }
@@ -145,12 +145,14 @@ final class StudentTurn {
 
     /// Returns the index in `log` at which the student began the turn's action number `place`, or
     /// -1. A turn may have an action twice, and the student may send its records in several parts.
-    private int placeIn(List<Action> log, int place) {
+    private int indexInLog(List<Action> log, int place) {
         Action wanted = actions.get(place);
         long before =
-                actions.subList(0, place).stream().mapToLong(each -> share(each, wanted)).sum();
+                actions.subList(0, place).stream()
+                        .mapToLong(each -> contribution(each, wanted))
+                        .sum();
         for (int at = 0; at < log.size(); at++) {
-            before -= share(log.get(at), wanted);
+            before -= contribution(log.get(at), wanted);
             if (before < 0) {
                 return at;
             }
@@ -160,7 +162,7 @@ final class StudentTurn {
 
     /// How much an action contributes to the wanted action. For two sends of the same producer,
     /// this is the number of records. Otherwise it is 1 for an equal action, else 0.
-    private static long share(Action action, Action wanted) {
+    private static long contribution(Action action, Action wanted) {
         if (action instanceof Action.Send send && wanted instanceof Action.Send other) {
             return send.producer().equals(other.producer()) ? send.records() : 0;
         }

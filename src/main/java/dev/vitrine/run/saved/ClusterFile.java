@@ -120,7 +120,7 @@ public final class ClusterFile {
 
     /// Whether the path looks like a saved cluster, which may still be damaged. False for a
     /// recording, and for a course that has a cluster among its files.
-    public static boolean isOne(Path path) {
+    public static boolean isSavedCluster(Path path) {
         if (path.toString().toLowerCase(Locale.ROOT).endsWith(SUFFIX)) {
             return FileKind.of(path) != FileKind.GZIP;
         }

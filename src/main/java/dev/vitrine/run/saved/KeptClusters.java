@@ -35,7 +35,7 @@ public record KeptClusters(Path root) {
 
     /// The minimum age at which an unused folder is deleted. Another window may be about to lock a
     /// younger folder.
-    private static final Duration NEW = Duration.ofMinutes(1);
+    private static final Duration UNUSED_AGE_MIN = Duration.ofMinutes(1);
 
     private static final Pattern LOG_FOLDER = Pattern.compile("(?!__)(.+)-\\d+");
 
@@ -55,7 +55,7 @@ public record KeptClusters(Path root) {
                 Entry entry = describe(folder);
                 if (mayHaveWork(entry)) {
                     all.add(entry);
-                } else if (entry.usedAt.plus(NEW).isBefore(Instant.now())) {
+                } else if (entry.usedAt.plus(UNUSED_AGE_MIN).isBefore(Instant.now())) {
                     deleteUnlessOpen(folder);
                 }
             }

@@ -42,7 +42,7 @@ public record FaultActions(CurrentSession current) {
                                                     + " back.")
                                     : say("What was on the disk does not come back."));
         } else {
-            step = new Undo.Step(say(description.undone()), back(fault, before));
+            step = new Undo.Step(say(description.undone()), undoAction(fault, before));
         }
         current.changeFaults(
                 name,
@@ -70,7 +70,7 @@ public record FaultActions(CurrentSession current) {
     }
 
     /// The undo action for a fault.
-    private static Consumer<Session> back(Fault fault, Before before) {
+    private static Consumer<Session> undoAction(Fault fault, Before before) {
         if (fault.end() instanceof Fault.Restart restart) {
             return now -> now.apply(restart);
         }

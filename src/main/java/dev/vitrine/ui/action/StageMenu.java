@@ -76,7 +76,7 @@ public final class StageMenu {
                 open();
             } else {
                 Point2D at = on.sceneToLocal(event.getSceneX(), event.getSceneY());
-                thingAt(at).ifPresent(thing -> open(thing, at));
+                subjectAt(at).ifPresent(thing -> open(thing, at));
             }
         });
         beside.focusedProperty()
@@ -95,7 +95,7 @@ public final class StageMenu {
         return second != null && second.isWanted.getAsBoolean() ? second.anchor : anchor;
     }
 
-    private Optional<Subject> thingAt(Point2D at) {
+    private Optional<Subject> subjectAt(Point2D at) {
         return stage().drawing().elements().reversed().stream()
                 .filter(each ->
                         each.role() != DrawnElement.Role.SIGN

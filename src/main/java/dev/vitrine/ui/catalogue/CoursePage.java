@@ -394,7 +394,7 @@ public final class CoursePage extends BorderPane {
         if (all == null || getScene() == null) {
             return;
         }
-        List<Node> rows = new ArrayList<>(words());
+        List<Node> rows = new ArrayList<>(termLinks());
         String subject = model.glossaryProperty().get().subjectOf(header.search.getText());
         questions.show(all, model.glossaryProperty().get(), subject);
         rows.add(questions);
@@ -454,7 +454,7 @@ public final class CoursePage extends BorderPane {
     }
 
     /// A row of links to the glossary terms that match the search; empty if none matches.
-    private List<Node> words() {
+    private List<Node> termLinks() {
         String typed = header.search.getText();
         Glossary terms = model.glossaryProperty().get();
         FlowPane links = new FlowPane();

@@ -65,7 +65,7 @@ final class LessonCard extends StackPane {
         subtitle.setMaxHeight(Double.MAX_VALUE);
         VBox.setVgrow(subtitle, Priority.ALWAYS);
         Label state = PanelParts.text(state(isNext), "v-card-state");
-        if (entry.progress().done() && !isLeft() && isReadable()) {
+        if (entry.progress().done() && !canResume() && isReadable()) {
             state.setGraphic(PanelIcon.TICK.node());
             getStyleClass().add("v-done");
         }
@@ -94,7 +94,7 @@ final class LessonCard extends StackPane {
     }
 
     /// Whether the user left the lesson after its first step, so that it can be resumed.
-    private boolean isLeft() {
+    private boolean canResume() {
         return entry.progress().step() > 1;
     }
 
@@ -125,7 +125,7 @@ final class LessonCard extends StackPane {
         if (more.getContextMenu() == null) {
             MenuItem again =
                     new MenuItem(
-                            isLeft() || entry.progress().isUnderWay()
+                            canResume() || entry.progress().isUnderWay()
                                     ? say("Start again")
                                     : say("Start the lesson"));
             again.setId("start-" + entry.id());
@@ -146,7 +146,7 @@ final class LessonCard extends StackPane {
         if (!isReadable()) {
             return say("Read it again");
         }
-        boolean isBegun = isLeft() || entry.progress().isUnderWay() || entry.progress().done();
+        boolean isBegun = canResume() || entry.progress().isUnderWay() || entry.progress().done();
         return isBegun ? progress() : isNext ? say("next") : minutes();
     }
 
@@ -161,7 +161,7 @@ final class LessonCard extends StackPane {
         if (progress.isUnderWay() && entry.isExercise()) {
             return say("%s of %s tests passed", progress.chapter(), progress.chapters());
         }
-        if (isLeft() || (progress.isUnderWay() && progress.step() > 0)) {
+        if (canResume() || (progress.isUnderWay() && progress.step() > 0)) {
             return say("step %d of %d", progress.step(), progress.steps());
         }
         if (progress.isUnderWay()) {

@@ -37,7 +37,7 @@ public final class Notifications {
     public Notifications(Node over) {
         pane = cover(over);
         pane.setId("notices");
-        stay.setOnFinished(event -> showUnderWay());
+        stay.setOnFinished(event -> showProgress());
     }
 
     /// Wraps a node in a pane that shows the messages over it.
@@ -63,7 +63,7 @@ public final class Notifications {
         boolean isShown = pane.isShowing() && pane.getText().equals(progress);
         progress = sentence;
         if (isShown || stay.getStatus() != Animation.Status.RUNNING) {
-            showUnderWay();
+            showProgress();
         }
     }
 
@@ -85,7 +85,7 @@ public final class Notifications {
         error(String.valueOf(failure.getMessage()));
     }
 
-    private void showUnderWay() {
+    private void showProgress() {
         if (progress.isEmpty()) {
             panes.forEach(NotificationPane::hide);
         } else {

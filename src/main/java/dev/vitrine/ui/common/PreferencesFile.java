@@ -52,7 +52,7 @@ final class PreferencesFile {
     private static final Object WRITING = new Object();
 
     private final Path file;
-    private final Executor soon;
+    private final Executor writeExecutor;
 
     /// Changes that are not written yet, by the name of the changed setting. Guarded by itself.
     private final Map<String, Consumer<Properties>> pending = new LinkedHashMap<>();
@@ -73,7 +73,7 @@ final class PreferencesFile {
     /// @param soon runs the writes
     PreferencesFile(Path file, Executor soon) {
         this.file = file;
-        this.soon = soon;
+        this.writeExecutor = soon;
     }
 
     boolean exists() {
@@ -147,7 +147,7 @@ final class PreferencesFile {
             }
             isScheduled = true;
         }
-        soon.execute(this::write);
+        writeExecutor.execute(this::write);
     }
 
     /// Writes all changes now.

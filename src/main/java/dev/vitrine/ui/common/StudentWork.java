@@ -50,7 +50,7 @@ public final class StudentWork {
     private static final int ANSWER_PARTS = 3;
 
     private final String prefix;
-    private final Properties kept;
+    private final Properties properties;
     private final BiConsumer<String, Consumer<Properties>> change;
 
     /// @param course empty for Vitrine's own
@@ -60,7 +60,7 @@ public final class StudentWork {
                 course.isEmpty()
                         ? ""
                         : "course." + URLEncoder.encode(course, StandardCharsets.UTF_8) + "/";
-        this.kept = kept;
+        this.properties = kept;
         this.change = change;
     }
 
@@ -71,9 +71,9 @@ public final class StudentWork {
     /// The values whose keys have the prefix `start`, by the rest of the key.
     private Map<String, String> all(String start) {
         Map<String, String> found = new TreeMap<>();
-        for (String key : kept.stringPropertyNames()) {
+        for (String key : properties.stringPropertyNames()) {
             if (key.startsWith(prefix + start)) {
-                found.put(key.substring((prefix + start).length()), kept.getProperty(key));
+                found.put(key.substring((prefix + start).length()), properties.getProperty(key));
             }
         }
         return found;
@@ -81,8 +81,8 @@ public final class StudentWork {
 
     /// @param lesson the lesson's id, or the path of the user's own file
     public Progress progress(String lesson) {
-        Progress reached = progress(kept, lesson);
-        Matcher step = STEP_OF_ALL.matcher(kept.getProperty(prefix + STEP + lesson, ""));
+        Progress reached = progress(properties, lesson);
+        Matcher step = STEP_OF_ALL.matcher(properties.getProperty(prefix + STEP + lesson, ""));
         return step.matches()
                 ? reached.at(Integer.parseInt(step.group(1)), Integer.parseInt(step.group(2)))
                 : reached;
@@ -119,7 +119,7 @@ public final class StudentWork {
         String key = prefix + LESSON + lesson;
         // Include the progress in memory, because this change replaces a pending change of the same
         // key.
-        Progress known = progress(kept, lesson);
+        Progress known = progress(properties, lesson);
         change.accept(
                 key,
                 all -> {
@@ -138,7 +138,7 @@ public final class StudentWork {
 
     /// Whether the progress that older versions have stored was checked.
     public boolean isProgressChecked() {
-        return kept.containsKey(prefix + CHECKED);
+        return properties.containsKey(prefix + CHECKED);
     }
 
     public void setProgressChecked() {
@@ -169,7 +169,7 @@ public final class StudentWork {
 
     /// The stored number; 0 for none.
     private int number(String key) {
-        String digits = kept.getProperty(prefix + key, "");
+        String digits = properties.getProperty(prefix + key, "");
         return digits.matches("\\d{1,9}") ? Integer.parseInt(digits) : 0;
     }
 
@@ -226,7 +226,7 @@ public final class StudentWork {
 
     /// The student's name on the answer sheet that was saved last; empty for none.
     public String name() {
-        return kept.getProperty(prefix + NAME, "");
+        return properties.getProperty(prefix + NAME, "");
     }
 
     /// Remembers the name and checksum of an answer sheet that the student has saved.
@@ -237,7 +237,7 @@ public final class StudentWork {
 
     /// Whether the answer sheet that was saved last has the same work.
     public boolean isSaved(AnswerSheet sheet) {
-        return checksum(sheet).equals(kept.getProperty(prefix + SAVED));
+        return checksum(sheet).equals(properties.getProperty(prefix + SAVED));
     }
 
     private static String checksum(AnswerSheet sheet) {

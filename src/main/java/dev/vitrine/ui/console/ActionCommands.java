@@ -82,7 +82,7 @@ final class ActionCommands {
                     kafka(
                             say("Deletes the topic %s.", topic),
                             Tool.TOPICS,
-                            new Options().add("--delete").add("--topic", pattern(topic)).words);
+                            new Options().add("--delete").add("--topic", escapeDots(topic)).words);
             case Action.Reassign(TopicPartition id, List<Integer> replicas) ->
                     kafka(
                             say(
@@ -226,7 +226,7 @@ final class ActionCommands {
 
     /// Escapes the dots in a topic name. Some options are regular expressions, in which a dot would
     /// also match other topics.
-    private static String pattern(String topic) {
+    private static String escapeDots(String topic) {
         return topic.replace(".", "[.]");
     }
 
@@ -254,7 +254,7 @@ final class ActionCommands {
         Options options =
                 new Options()
                         .add("--alter")
-                        .add("--topic", pattern(more.topic()))
+                        .add("--topic", escapeDots(more.topic()))
                         .add("--partitions", more.partitions());
         if (!more.replicas().isEmpty()) {
             // The tool also wants the replicas of the old partitions, and ignores them.
@@ -436,7 +436,7 @@ final class ActionCommands {
         if (plan.topics().size() == 1) {
             options.add("--topic", plan.topics().getFirst());
         } else {
-            options.add("--include", pattern(String.join("|", plan.topics())));
+            options.add("--include", escapeDots(String.join("|", plan.topics())));
         }
         if (!plan.group().isEmpty()) {
             options.add("--group", plan.group());

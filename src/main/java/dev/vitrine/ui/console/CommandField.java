@@ -22,7 +22,7 @@ final class CommandField extends TextField {
     private final List<String> history = new ArrayList<>();
 
     /// The index of the shown history entry; `history.size()` for the new line.
-    private int place;
+    private int historyIndex;
 
     private String draft = "";
     private boolean takesLines;
@@ -44,15 +44,15 @@ final class CommandField extends TextField {
         if (history.size() > HISTORY_MAX) {
             history.removeFirst();
         }
-        place = history.size();
+        historyIndex = history.size();
     }
 
     private void recall(int step) {
-        if (place == history.size()) {
+        if (historyIndex == history.size()) {
             draft = getText();
         }
-        place = Math.clamp((long) place + step, 0, history.size());
-        setText(place == history.size() ? draft : history.get(place));
+        historyIndex = Math.clamp((long) historyIndex + step, 0, history.size());
+        setText(historyIndex == history.size() ? draft : history.get(historyIndex));
         end();
     }
 

@@ -78,7 +78,10 @@ public final class StageLight {
         List<Shape> shapes = new ArrayList<>(drawing.shapes());
         for (DrawnElement element :
                 values.stream()
-                        .flatMap(value -> clear(lit(value, drawing.elements()), drawing).stream())
+                        .flatMap(value ->
+                                withoutCrossedLabels(
+                                        elementsToRing(value, drawing.elements()), drawing)
+                                        .stream())
                         .distinct()
                         .toList()) {
             Box ring = ring(element, drawing);
@@ -90,7 +93,8 @@ public final class StageLight {
     }
 
     /// Drops the signs whose ring would cross a label. Returns all elements if none would remain.
-    private static List<DrawnElement> clear(List<DrawnElement> elements, Drawing drawing) {
+    private static List<DrawnElement> withoutCrossedLabels(
+            List<DrawnElement> elements, Drawing drawing) {
         List<DrawnElement> clear =
                 elements.stream()
                         .filter(each ->
@@ -130,8 +134,8 @@ public final class StageLight {
 
     /// Returns the elements to ring for a value: its sign if the stage shows it, otherwise the
     /// elements of its subjects.
-    static List<DrawnElement> lit(OutputValue value, List<DrawnElement> all) {
-        List<Subject> things = ValueMeaning.things(value);
+    static List<DrawnElement> elementsToRing(OutputValue value, List<DrawnElement> all) {
+        List<Subject> things = ValueMeaning.subjectsOf(value);
         Sign sign = ValueMeaning.sign(value);
         List<DrawnElement> signs =
                 all.stream()

@@ -140,7 +140,7 @@ final class ValueMeaning {
     }
 
     /// Returns the subjects on the stage that the value stands for.
-    static List<Subject> things(OutputValue at) {
+    static List<Subject> subjectsOf(OutputValue at) {
         String topic = at.get(Field.TOPIC);
         Subject group = new Subject.OfGroup(at.get(Field.GROUP));
         Subject partition =

@@ -56,7 +56,7 @@ public final class AutoPlay {
     private final AutoModel auto;
     private final Lessons lessons;
     private final CurrentSession current;
-    private final Room room;
+    private final Room windowParts;
     private final AutoScript script;
     private final AnimationTimer timer =
             new AnimationTimer() {
@@ -94,7 +94,7 @@ public final class AutoPlay {
         this.auto = model.auto();
         this.lessons = lessons;
         this.current = current;
-        this.room = room;
+        this.windowParts = room;
         script =
                 new AutoScript(
                         model,
@@ -130,7 +130,7 @@ public final class AutoPlay {
         }
         timer.start();
         if (state == State.PLAYING) {
-            room.frozenProperty().set(false);
+            windowParts.frozenProperty().set(false);
         }
     }
 
@@ -144,7 +144,7 @@ public final class AutoPlay {
     private void holdTime(boolean holds) {
         if (holds != holdsTime) {
             holdsTime = holds;
-            room.frozenProperty().set(holds);
+            windowParts.frozenProperty().set(holds);
         }
     }
 
@@ -171,7 +171,7 @@ public final class AutoPlay {
         }
         if (script.hasStudentsMoves()) {
             auto.stateProperty().set(programme.loops ? State.PAUSED : State.OFF);
-            room.askToDiscardMoves(() -> {
+            windowParts.askToDiscardMoves(() -> {
                 lessons.goTo(1, 1);
                 auto.stateProperty().set(State.PLAYING);
             });
@@ -237,7 +237,7 @@ public final class AutoPlay {
             startAfter(programme.lessons, -1);
             return;
         }
-        room.showLesson();
+        windowParts.showLesson();
         if (script.hasStudentsMoves()) {
             lessons.goTo(1, 1);
         }
@@ -248,7 +248,7 @@ public final class AutoPlay {
         List<Path> all =
                 playing != null && programme.lessons.contains(playing)
                         ? programme.lessons
-                        : room.lessonsOfCourse();
+                        : windowParts.lessonsOfCourse();
         if (playing != null && all.contains(playing)) {
             startAfter(all, all.indexOf(playing));
         } else if (programme.loops) {

@@ -8,7 +8,7 @@ import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.PuzzleVerdict;
 import dev.vitrine.lesson.Reference;
@@ -230,7 +230,7 @@ final class ChallengePlay extends ForwardingAudience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         lesson.show(() -> {
             challenge.end(outcome);
             if (challenge.stateProperty().get() == State.PASSED) {

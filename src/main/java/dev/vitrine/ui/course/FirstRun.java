@@ -40,7 +40,7 @@ public record FirstRun(
             instead.accept(freePlay);
         } else if (run != null) {
             title.breadcrumb(() -> say("Opening %s …", run.getFileName()));
-            if (ClusterFile.isOne(run)) {
+            if (ClusterFile.isSavedCluster(run)) {
                 clusters.open(run, this::playFreelyUnlessBegun);
             } else {
                 files.open(run, this::playFreelyUnlessBegun);

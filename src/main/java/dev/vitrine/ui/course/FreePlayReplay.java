@@ -3,7 +3,7 @@ package dev.vitrine.ui.course;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.replay.SessionReplay;
@@ -34,7 +34,7 @@ final class FreePlayReplay implements Audience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         if (!outcome.broken().isEmpty()) {
             differences.addFirst(say("The run stopped early: %s.", outcome.broken()));
         }

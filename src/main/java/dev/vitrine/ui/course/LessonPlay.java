@@ -13,7 +13,7 @@ import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
@@ -458,7 +458,7 @@ public final class LessonPlay implements Audience {
         awaitPicture();
         String teaches = repeat;
         show(() -> predictions.judge(verdict, teaches));
-        show(() -> keep(verdict));
+        show(() -> reportAnswer(verdict));
         if (explains) {
             verdictToCome = verdict;
         } else {
@@ -485,7 +485,7 @@ public final class LessonPlay implements Audience {
 
     /// Reports the student's prediction, so that it is stored for the teacher. Ignores the votes of
     /// a class.
-    private void keep(AnswerResult result) {
+    private void reportAnswer(AnswerResult result) {
         ShownQuestion asked = lessonModel.questionProperty().get();
         if (result.given().isPresent() && (asked == null || asked.votes() == null)) {
             String step =
@@ -566,7 +566,7 @@ public final class LessonPlay implements Audience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         if (!isReady && !outcome.broken().isEmpty()) {
             LOG.warn("\"{}\" did not start: {}", lesson.title(), outcome.broken());
             show(() ->
@@ -583,7 +583,7 @@ public final class LessonPlay implements Audience {
                                 .map(lessonModel.glossaryProperty().get()::name)
                                 .toList();
                 lessonModel.endingProperty().set(predictions.ending(terms, variations));
-                lessonModel.enterEnd(Predictions.lastWords(outcome), last, code);
+                lessonModel.enterEnd(Predictions.factsSummary(outcome), last, code);
             } else {
                 lessonModel.fail(say("The lesson stopped: %s.", outcome.broken()));
             }

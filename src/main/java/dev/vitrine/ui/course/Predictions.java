@@ -5,7 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.picture.words.ShownQuestion;
@@ -94,7 +94,7 @@ final class Predictions {
     }
 
     /// Returns the last page's sentence about how many facts held.
-    static String lastWords(Outcome outcome) {
+    static String factsSummary(LessonOutcome outcome) {
         int facts = outcome.facts().size();
         int wrong = outcome.wrong().size();
         if (wrong > 0) {

@@ -118,7 +118,7 @@ final class SeenSteps {
     @Nullable RunSpan present() {
         if (model.puzzle().isShown()) {
             return model.puzzle().hasVerdict()
-                    ? view.mark().map(this::deciding).orElse(null)
+                    ? view.mark().map(this::decidingSpan).orElse(null)
                     : null;
         }
         if (model.phaseProperty().get() == Phase.FINISHED) {
@@ -135,10 +135,10 @@ final class SeenSteps {
     }
 
     /// Returns the span of the recording that decided the verdict of a puzzle.
-    private RunSpan deciding(Mark now) {
+    private RunSpan decidingSpan(Mark now) {
         Recording recording = view.travel().recording();
         long endMs = model.puzzle().stoppedAtMs();
-        long fromMs = Math.max(recording.firstMs(), model.puzzle().decidingMs());
+        long fromMs = Math.max(recording.firstMs(), model.puzzle().replayStartMs());
         return new RunSpan(
                 new Mark(fromMs, recording.momentAt(fromMs), now.faults()),
                 now.ms() - endMs <= AFTER_RESULT_MS_MAX

@@ -7,7 +7,7 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Topology;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.TimingPreset;
@@ -483,7 +483,8 @@ public final class Sessions {
                                     lesson,
                                     lessonModel,
                                     view.model()::snapshot,
-                                    change -> Platform.runLater(() -> review().inPresent(change)),
+                                    change ->
+                                            Platform.runLater(() -> review().runOrPostpone(change)),
                                     directive -> {
                                         focus.follow(directive);
                                         shows.follow(directive);
@@ -536,7 +537,7 @@ public final class Sessions {
                     started.setReplaying(true);
                     return new Audience() {
                         @Override
-                        public void onEnd(Outcome outcome) {
+                        public void onEnd(LessonOutcome outcome) {
                             long endMs = started.cluster().clock().nowMs();
                             started.setReplaying(false);
                             Platform.runLater(() -> {

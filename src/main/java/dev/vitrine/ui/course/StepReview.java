@@ -105,7 +105,7 @@ public final class StepReview {
 
     /// Runs a change from the player at once. While an earlier step is shown, postpones it until
     /// the view returns to the current step.
-    void inPresent(Runnable change) {
+    void runOrPostpone(Runnable change) {
         if (present == null) {
             change.run();
             return;

@@ -137,7 +137,7 @@ public final class UserLessons {
         Supplier<RecordedSession> session = recorded(script, travel.recording().firstMs());
         Path to = isBusy ? null : choose("my-lesson.json");
         if (to != null) {
-            tryOut(
+            runTrial(
                     progress ->
                             LessonFromSession.of(
                                     title(to),
@@ -163,7 +163,7 @@ public final class UserLessons {
                     () -> then.accept(lesson));
         } else if (!isBusy) {
             Supplier<RecordedSession> session = recorded(script, fromMs);
-            tryOut(progress -> LessonFromSession.after(lesson, session.get(), progress), then);
+            runTrial(progress -> LessonFromSession.after(lesson, session.get(), progress), then);
         }
     }
 
@@ -189,7 +189,7 @@ public final class UserLessons {
                                 run, step, steps)));
     }
 
-    private void tryOut(Trial steps, Consumer<Lesson> then) {
+    private void runTrial(Trial steps, Consumer<Lesson> then) {
         isBusy = true;
         notifications.begin(
                 say(

@@ -146,7 +146,7 @@ final class WelcomeAnswer {
                 ? say("Orders lost: %s.", now.counters().recordsLost())
                         + " "
                         + say("The kitchen goes on cooking.")
-                        + givenUp(now)
+                        + failedOrdersSentence(now)
                 : say("Some orders have to wait.");
     }
 
@@ -160,7 +160,7 @@ final class WelcomeAnswer {
 
     /// Returns a sentence about the failed orders; empty for none. A lesson's producer reports a
     /// failure after one hour without an answer.
-    private static String givenUp(Snapshot now) {
+    private static String failedOrdersSentence(Snapshot now) {
         long failed = 0;
         for (ClientView client : now.clients()) {
             failed += client.produced() == null ? 0 : client.produced().failed();

@@ -2,7 +2,7 @@ package dev.vitrine.ui.course;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.FactResult;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.ForwardingAudience;
 
@@ -48,7 +48,7 @@ final class WelcomePlay extends ForwardingAudience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         if (!hasStarted) {
             window.onEnd(outcome);
         }

@@ -69,7 +69,7 @@ final class CellPainter {
                 cross(cells, from, to, color);
             }
             case CUT -> {
-                stump(cells, from, to, color);
+                fillLowerHalves(cells, from, to, color);
                 outline(cells, from, to, color);
             }
             case LOST -> {
@@ -90,7 +90,7 @@ final class CellPainter {
     }
 
     /// Fills the lower half of each cell.
-    private void stump(Shape.Cells cells, int from, int to, Color color) {
+    private void fillLowerHalves(Shape.Cells cells, int from, int to, Color color) {
         g.setFill(color);
         for (int i = from; i < to; i++) {
             Box cell = cells.box(i);

@@ -208,7 +208,7 @@ public final class DrawingView extends Region {
 
     /// From now on, a click on a record shows its tooltip at once, and selects nothing. Use it for
     /// a view without a panel for records.
-    public void tellRecords() {
+    public void showRecordTipsOnClick() {
         tellsRecords = true;
     }
 
@@ -250,7 +250,7 @@ public final class DrawingView extends Region {
 
     /// Returns the drawing's height at a width, for a container that shows it without scrolling.
     public double heightAt(double width) {
-        return source.draw(moment(width, 0), measure).height();
+        return source.draw(drawingInput(width, 0), measure).height();
     }
 
     /// The drawing that a view of this size would show. Nothing is painted.
@@ -260,7 +260,7 @@ public final class DrawingView extends Region {
 
     /// Returns the drawing for this size with other font metrics, such as those of another system.
     public Drawing drawingAt(double width, double height, TextMeasure letters) {
-        return overlay.apply(source.draw(moment(width, height), letters));
+        return overlay.apply(source.draw(drawingInput(width, height), letters));
     }
 
     /// The current drawing, in pixels at 100 %.
@@ -281,7 +281,7 @@ public final class DrawingView extends Region {
 
     /// Describes the whole view as text, one sentence per line.
     public String description() {
-        return source.description(moment(getWidth(), getHeight()));
+        return source.description(drawingInput(getWidth(), getHeight()));
     }
 
     /// Computes the description only when a screen reader asks, because it needs a layout of its
@@ -357,7 +357,7 @@ public final class DrawingView extends Region {
         onDrawn.run();
     }
 
-    private DrawingInput moment(double width, double height) {
+    private DrawingInput drawingInput(double width, double height) {
         return new DrawingInput(
                 snapshot,
                 nowMs,
@@ -505,7 +505,7 @@ public final class DrawingView extends Region {
         KeyCode code = event.getCode();
         if (code == KeyCode.TAB || code == KeyCode.DOWN || code == KeyCode.UP) {
             int step = code == KeyCode.UP || event.isShiftDown() ? -1 : 1;
-            if (walk(step)) {
+            if (moveFocus(step)) {
                 event.consume();
             }
         } else if (code == KeyCode.ENTER && focusedElement != null) {
@@ -545,7 +545,7 @@ public final class DrawingView extends Region {
     /// Moves the focus to the next or previous element that can be selected or pressed.
     ///
     /// @return whether there was one; past the ends the window's next node gets the focus
-    private boolean walk(int step) {
+    private boolean moveFocus(int step) {
         List<DrawnElement> stops =
                 drawing().elements().stream().filter(DrawingView::isStop).toList();
         int at = -1;

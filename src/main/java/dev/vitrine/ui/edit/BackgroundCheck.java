@@ -3,7 +3,7 @@ package dev.vitrine.ui.edit;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.support.failure.Failures;
 import dev.vitrine.ui.slide.PlayedSteps;
@@ -28,7 +28,7 @@ final class BackgroundCheck implements AutoCloseable {
     private final PlayedSteps played;
     private final Thread thread;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private volatile @Nullable Outcome outcome;
+    private volatile @Nullable LessonOutcome outcome;
     private boolean isClosed;
 
     /// @param before an earlier check, whose cluster ends first; null for none
@@ -67,7 +67,7 @@ final class BackgroundCheck implements AutoCloseable {
                 Failures.reportIfBug(e);
             }
             outcome =
-                    new Outcome(
+                    new LessonOutcome(
                             "",
                             document.lesson().timings(),
                             List.of(),
@@ -90,14 +90,14 @@ final class BackgroundCheck implements AutoCloseable {
     }
 
     /// Empty while the check runs, and if it was stopped early.
-    Optional<Outcome> outcome() {
+    Optional<LessonOutcome> outcome() {
         return Optional.ofNullable(outcome);
     }
 
     /// Returns why a step fails; empty if it does not. A failed fact of a whole chapter is reported
     /// at the chapter's last step.
     String failure(int step) {
-        Outcome known = outcome;
+        LessonOutcome known = outcome;
         if (known == null) {
             return "";
         }

@@ -31,7 +31,7 @@ final class EditorModel implements AutoCloseable {
     /// reached yet; null for none.
     private @Nullable BackgroundCheck earlier;
 
-    private String trouble = "";
+    private String errorMessage = "";
     private boolean hasConflict;
 
     /// Why the last try to write the file has failed; empty if it has not.
@@ -63,8 +63,8 @@ final class EditorModel implements AutoCloseable {
     }
 
     /// Why the last change was not made or not saved; empty if it was.
-    String trouble() {
-        return trouble;
+    String errorMessage() {
+        return errorMessage;
     }
 
     /// Whether another program has changed the file, so that the user must choose between the two
@@ -132,7 +132,7 @@ final class EditorModel implements AutoCloseable {
     }
 
     private boolean edit(Runnable edit) {
-        trouble = "";
+        errorMessage = "";
         return attempt(() -> {
             edit.run();
             saving.playFromStart();
@@ -147,7 +147,7 @@ final class EditorModel implements AutoCloseable {
             work.run();
             return true;
         } catch (UserFacingException e) {
-            trouble =
+            errorMessage =
                     e instanceof LessonFileException mistake
                             ? say(
                                     "The lesson would have a mistake, so it stays as it was: %s.",
@@ -175,11 +175,11 @@ final class EditorModel implements AutoCloseable {
     boolean save() {
         saving.stop();
         boolean hasWorked = attempt(() -> hasConflict = !file.save());
-        if (hasWorked && trouble.equals(writeFailure)) {
-            trouble = "";
+        if (hasWorked && errorMessage.equals(writeFailure)) {
+            errorMessage = "";
             onChange.run();
         }
-        writeFailure = hasWorked ? "" : trouble;
+        writeFailure = hasWorked ? "" : errorMessage;
         return hasWorked && isSaved();
     }
 

@@ -3,7 +3,7 @@ package dev.vitrine.ui.edit;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.edit.EditedFile;
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.ui.common.Appearance;
@@ -139,7 +139,7 @@ public final class EditorPage extends BorderPane {
             steps.requestFocus();
             event.consume();
         } else if (event.getCode() == KeyCode.ENTER && !row.selection().isEmpty()) {
-            stage.listThings();
+            stage.showReferenceMenu();
             event.consume();
         }
     }
@@ -221,9 +221,9 @@ public final class EditorPage extends BorderPane {
         delete.setDisable(step < 0 || document.steps().size() == 1);
         PanelParts.show(record, document.json().has("/chapters") && lesson().sideBySide() == null);
         trouble.setText(
-                model.trouble().isEmpty() && step >= 0
+                model.errorMessage().isEmpty() && step >= 0
                         ? model.check().failure(step)
-                        : model.trouble());
+                        : model.errorMessage());
         PanelParts.show(trouble, !trouble.getText().isEmpty());
         PanelParts.show(conflict, model.hasConflict());
         steps.lookupAll(".list-cell").forEach(each -> ((StepCell) each).update());
@@ -233,7 +233,7 @@ public final class EditorPage extends BorderPane {
 
     private void showVerdict() {
         BackgroundCheck check = model.check();
-        Outcome outcome = check.outcome().orElse(null);
+        LessonOutcome outcome = check.outcome().orElse(null);
         verdict.getStyleClass()
                 .setAll(
                         "label",

@@ -80,7 +80,7 @@ final class EditorStage extends BorderPane {
     private @Nullable TextRow row;
 
     private double resolution = 1;
-    private List<Object> worded = List.of();
+    private List<Object> lastReferenceKey = List.of();
 
     private record Shown(PlayedSteps run, int step, boolean isResult) {}
 
@@ -91,7 +91,7 @@ final class EditorStage extends BorderPane {
         stage.setManaged(false);
         stage.resize(StepPicture.WIDTH, StepPicture.HEIGHT);
         place.layoutBoundsProperty().subscribe(_ -> fit());
-        list.setOnAction(_ -> listThings());
+        list.setOnAction(_ -> showReferenceMenu());
         stage.setTravelMs(0);
         stage.setFocusTraversable(false);
         stage.setOverlay(this::withRings);
@@ -123,7 +123,7 @@ final class EditorStage extends BorderPane {
     }
 
     /// Opens a menu of the subjects and signs that the selected text can refer to.
-    void listThings() {
+    void showReferenceMenu() {
         if (row != null && shown != null && isLinking()) {
             Lesson lesson = model.document().lesson();
             StepPicture probe = new StepPicture(shown.run, shown.step, shown.isResult);
@@ -139,7 +139,7 @@ final class EditorStage extends BorderPane {
                             Theme.LIGHT.palette());
             new ReferenceMenu(
                             signs -> {
-                                probe.word(
+                                probe.applyTexts(
                                         lesson,
                                         signs.stream()
                                                 .map(each -> Reference.to(each, List.of(), null))
@@ -165,7 +165,7 @@ final class EditorStage extends BorderPane {
             picture = next == null ? null : new StepPicture(next.run, step, next.isResult);
             stage.setSource(picture == null ? new StageLayout() : picture);
         }
-        word(step);
+        updateReferences(step);
         stage.setVisible(picture != null);
 
         absent.setText(
@@ -181,7 +181,7 @@ final class EditorStage extends BorderPane {
 
     /// Passes the lesson's references to the picture. Redraws only if they have changed, which most
     /// keystrokes do not cause.
-    private void word(int step) {
+    private void updateReferences(int step) {
         Lesson lesson = model.document().lesson();
         List<Object> next =
                 List.of(
@@ -191,13 +191,13 @@ final class EditorStage extends BorderPane {
                         lesson.allSteps().get(step).guidance().references().stream()
                                 .map(each -> each.phrase() + each.address())
                                 .toList());
-        if (picture != null && !next.equals(worded)) {
+        if (picture != null && !next.equals(lastReferenceKey)) {
             // A lesson without references already shows its usual signs. More signs could move the
             // picture under the mouse.
-            picture.word(lesson, isLinking() && lesson.hasReferences() ? OFFERED : List.of());
+            picture.applyTexts(lesson, isLinking() && lesson.hasReferences() ? OFFERED : List.of());
             stage.redraw();
         }
-        worded = next;
+        lastReferenceKey = next;
     }
 
     private String hint(TextRow text) {
@@ -244,7 +244,8 @@ final class EditorStage extends BorderPane {
         DrawingBuilder lit = new DrawingBuilder(new FontMeasure());
         drawing.shapes().forEach(lit::add);
         drawing.elements().forEach(lit::add);
-        references().forEach(each -> ReferencedElements.of(each, drawing.elements()).light(lit));
+        references()
+                .forEach(each -> ReferencedElements.of(each, drawing.elements()).drawRings(lit));
         return lit.drawing(drawing.width(), drawing.height());
     }
 

@@ -131,7 +131,7 @@ final class Attempt implements AutoCloseable {
 
     /// Runs a change on the JavaFX thread, and waits for it. A stop ends the wait, because the
     /// JavaFX thread may itself be waiting for the tests to end.
-    private void now(Runnable change) {
+    private void runAndWait(Runnable change) {
         CompletableFuture<Void> done =
                 CompletableFuture.runAsync(
                         () -> {
@@ -151,7 +151,7 @@ final class Attempt implements AutoCloseable {
 
         @Override
         public void onTest(int number, Lesson test, EventHub hub) {
-            now(() ->
+            runAndWait(() ->
                     tests.add(
                             new WatchedTest(
                                     number,
@@ -165,7 +165,7 @@ final class Attempt implements AutoCloseable {
         public void onCluster(LiveRun live) {
             live.cluster().keepFrames(true);
             clock = live.cluster().clock()::nowMs;
-            now(() -> tests.getLast().begin(live));
+            runAndWait(() -> tests.getLast().begin(live));
         }
 
         @Override
@@ -194,7 +194,7 @@ final class Attempt implements AutoCloseable {
 
         @Override
         public void onResult(TestResult result) {
-            now(() -> {
+            runAndWait(() -> {
                 results.add(result);
                 if (tests.getLast().number() == result.number()) {
                     tests.getLast().end(result);

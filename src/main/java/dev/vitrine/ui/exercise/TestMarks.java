@@ -46,7 +46,7 @@ record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
             }
         }
         Map<TopicPartition, List<Mismatch>> byPartition = new LinkedHashMap<>();
-        for (Mismatch finding : wrong()) {
+        for (Mismatch finding : mismatchesToMark()) {
             TopicPartition id =
                     Objects.requireNonNullElse(
                             finding.item().partition(), new TopicPartition(exercise.writes(), 0));
@@ -59,7 +59,7 @@ record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
 
     /// Returns the mismatches to mark. There are none for a program that has crashed or never
     /// connected, because it has not skipped any record.
-    private List<Mismatch> wrong() {
+    private List<Mismatch> mismatchesToMark() {
         return KINDS.stream()
                 .map(result::findings)
                 .filter(findings -> !findings.isEmpty() && result.verdict() == Verdict.WRONG)
@@ -84,7 +84,7 @@ record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
                         .sorted()
                         .toList();
         if (!offsets.isEmpty()) {
-            return new TestOverlay.Records(id, offsets, words(first.kind(), names));
+            return new TestOverlay.Records(id, offsets, labelText(first.kind(), names));
         }
         String later =
                 switch (first.kind()) {
@@ -96,7 +96,7 @@ record TestMarks(Exercise exercise, TestResult result, List<Lag> atKill) {
         return new TestOverlay.Alike(id, values, later);
     }
 
-    private static String words(Kind kind, String names) {
+    private static String labelText(Kind kind, String names) {
         return switch (kind) {
             case DOUBLED -> say("there twice: %s", names);
             case REORDERED -> say("out of order: %s", names);

@@ -128,7 +128,7 @@ public final class Films {
 
     private void share(RunPart part) {
         if (part.isTooLong()) {
-            notifications.error(RunPart.advice());
+            notifications.error(RunPart.tooLongMessage());
             return;
         }
         Path to =
@@ -191,7 +191,7 @@ public final class Films {
 
     private static int make(Filming filming, Path to) {
         try {
-            return filming.into(to);
+            return filming.writeTo(to);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "cannot write the pictures to " + to + ": " + reason(e), e);

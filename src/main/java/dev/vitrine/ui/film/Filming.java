@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 
-/// Films a run. The thread that calls [#into] computes the snapshots and writes the files. The
+/// Films a run. The thread that calls [#writeTo] computes the snapshots and writes the files. The
 /// JavaFX thread only draws, one picture at a time, so that the window stays responsive.
 public final class Filming implements AutoCloseable {
     /// How long [#close] waits for the finished pictures to be written.
@@ -54,7 +54,7 @@ public final class Filming implements AutoCloseable {
     ///
     /// @return the number of pictures: fewer than planned when it was stopped
     /// @throws IOException when they cannot be written
-    public int into(Path file) throws IOException {
+    public int writeTo(Path file) throws IOException {
         int made = 0;
         try (Film film = plan.kind().open(file, plan.stayMs())) {
             while (made < plan.pictures() && !stopped) {

@@ -20,7 +20,7 @@ public record RunPart(long fromMs, long toMs, boolean hasContents) {
     }
 
     /// Returns the message for the user when a part is too long.
-    public static String advice() {
+    public static String tooLongMessage() {
         return say(
                 "This run is too long for one page. Choose a shorter part. A page holds at most %s"
                         + " minutes, and less of a busy run.",

@@ -24,7 +24,7 @@ record PictureFrame(TermPicture picture, double width, double height, Drawing dr
 
     /// A part of this width fits into the glossary panel, so the search for a narrower stage stops
     /// there.
-    private static final double FITTING = 350;
+    private static final double PANEL_WIDTH = 350;
 
     private static final double STEP = 40;
     private static final double MARGIN = 9;
@@ -34,9 +34,9 @@ record PictureFrame(TermPicture picture, double width, double height, Drawing dr
     static PictureFrame of(TermPicture picture, StageLayout layout, Snapshot snapshot) {
         FontMeasure measure = new FontMeasure();
         PictureFrame best = at(picture, layout, snapshot, WIDTH_MAX, HEIGHT_MAX, measure);
-        List<String> words = best.words();
+        List<String> words = best.labelTexts();
         for (double width = WIDTH_MAX - STEP;
-                width >= WIDTH_MIN && best.part().width() > FITTING;
+                width >= WIDTH_MIN && best.part().width() > PANEL_WIDTH;
                 width -= STEP) {
             PictureFrame next = at(picture, layout, snapshot, width, best.height, measure);
             best = next.has(words) && next.part().width() < best.part().width() ? next : best;
@@ -66,10 +66,10 @@ record PictureFrame(TermPicture picture, double width, double height, Drawing dr
         return picture.references().stream()
                         .allMatch(each -> named(each).problem(stage, 1).isEmpty())
                 && drawing.height() <= height
-                && words().equals(words);
+                && labelTexts().equals(words);
     }
 
-    private List<String> words() {
+    private List<String> labelTexts() {
         Box part = part();
         return drawing.labels().stream()
                 .filter(label -> part.contains(label.bounds()))

@@ -4,7 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.run.player.Audience;
@@ -64,7 +64,7 @@ public final class ChallengeTranscript implements Audience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         if (outcome.passed()) {
             solved = stage.draw(say("The cluster after the test"));
         }

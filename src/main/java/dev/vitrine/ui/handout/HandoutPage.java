@@ -71,7 +71,7 @@ public final class HandoutPage {
             html.close("section");
         }
         variations();
-        words();
+        writeGlossary();
         answers();
         learnt();
         code();
@@ -186,7 +186,7 @@ public final class HandoutPage {
         html.close("section");
     }
 
-    private void words() {
+    private void writeGlossary() {
         List<GlossaryTerm> terms =
                 lesson.explains().stream()
                         .filter(term -> !glossary.meaning(term).isEmpty())

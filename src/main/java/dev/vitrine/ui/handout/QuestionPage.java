@@ -65,14 +65,14 @@ public final class QuestionPage {
             if (step.question().isQuestion()) {
                 ask(step, step.keepsOutput() ? output : "");
             } else {
-                tell(step);
+                writeNarration(step);
             }
             output = step.keepsOutput() ? output : step.commands();
         }
         return sheet.end();
     }
 
-    private void tell(PlayedStep step) {
+    private void writeNarration(PlayedStep step) {
         boolean isSafe = number == 0 || hasSentences(lesson);
         if (!step.onPaper().isEmpty()) {
             html.text("p", step.onPaper());

@@ -173,7 +173,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     /// Removes the dark screen or else the title page, and returns whether either was shown. The
     /// key then does nothing else, so that the class misses no step.
-    private boolean uncovers() {
+    private boolean dismissCover() {
         if (cover.darkProperty().get()) {
             cover.setDark(false);
             return true;
@@ -185,7 +185,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     @Override
     public void goOn() {
-        if (!uncovers()) {
+        if (!dismissCover()) {
             room.frozenProperty().set(false);
             room.goOn();
         }
@@ -193,7 +193,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     @Override
     public void goBack() {
-        if (!uncovers()) {
+        if (!dismissCover()) {
             room.frozenProperty().set(false);
             room.goBack();
         }
@@ -201,7 +201,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     @Override
     public void showAgain() {
-        if (!uncovers()) {
+        if (!dismissCover()) {
             room.frozenProperty().set(false);
             room.showAgain();
         }

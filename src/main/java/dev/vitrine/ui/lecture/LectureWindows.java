@@ -1,7 +1,7 @@
 package dev.vitrine.ui.lecture;
 
 import static dev.vitrine.support.text.Texts.say;
-import static dev.vitrine.ui.lecture.WindowMover.placeOf;
+import static dev.vitrine.ui.lecture.WindowMover.boundsOf;
 
 import javafx.collections.ListChangeListener;
 import javafx.collections.ObservableList;
@@ -44,7 +44,7 @@ final class LectureWindows {
         this.audience = audience;
         this.screens = screens;
         this.speakerScene = speakerScene;
-        this.before = placeOf(audience);
+        this.before = boundsOf(audience);
         this.wasMaximized = audience.isMaximized();
         this.mover = new WindowMover(audience);
         this.wanted = ScreenPlan.under(before, screens);
@@ -75,14 +75,14 @@ final class LectureWindows {
         List<Rectangle2D> all = List.copyOf(screens);
         Rectangle2D target = ScreenPlan.of(all, wanted).audience();
         Predicate<Rectangle2D> isThere = place -> ScreenPlan.under(place, all).equals(target);
-        hasMoved |= !isThere.test(placeOf(audience));
+        hasMoved |= !isThere.test(boundsOf(audience));
         mover.move(target, isThere, () -> fillScreens(all));
     }
 
     /// Shows the lesson in full screen where its window is now, and opens the speaker's window on
     /// another screen, if there is one.
     private void fillScreens(List<Rectangle2D> all) {
-        ScreenPlan plan = ScreenPlan.of(all, ScreenPlan.under(placeOf(audience), all));
+        ScreenPlan plan = ScreenPlan.of(all, ScreenPlan.under(boundsOf(audience), all));
         audience.setFullScreen(true);
         if (plan.speaker() != null) {
             openSpeaker(plan.speaker());

@@ -42,7 +42,7 @@ final class SpeakerView extends GridPane {
     private static final double HEIGHT = 800;
 
     /// The font size in pixels, for a window of the default size.
-    private static final double TYPE = 16;
+    private static final double FONT_SIZE = 16;
 
     private static final Duration TICK = Duration.millis(500);
 
@@ -127,7 +127,9 @@ final class SpeakerView extends GridPane {
 
     private void scale() {
         double times = Math.min(getWidth() / WIDTH, getHeight() / HEIGHT);
-        setStyle(String.format(Locale.ROOT, "-fx-font-size: %.2fpx;", Math.max(1, TYPE * times)));
+        setStyle(
+                String.format(
+                        Locale.ROOT, "-fx-font-size: %.2fpx;", Math.max(1, FONT_SIZE * times)));
     }
 
     private void show() {

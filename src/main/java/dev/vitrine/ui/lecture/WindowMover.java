@@ -25,7 +25,7 @@ final class WindowMover {
         this.window = window;
     }
 
-    static Rectangle2D placeOf(Stage window) {
+    static Rectangle2D boundsOf(Stage window) {
         return new Rectangle2D(
                 window.getX(),
                 window.getY(),
@@ -50,7 +50,7 @@ final class WindowMover {
     }
 
     private void request(Rectangle2D to, Predicate<Rectangle2D> isThere, Runnable then, int left) {
-        if (left == 0 || isThere.test(placeOf(window))) {
+        if (left == 0 || isThere.test(boundsOf(window))) {
             then.run();
             return;
         }

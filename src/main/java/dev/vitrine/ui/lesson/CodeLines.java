@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 /// the stage.
 final class CodeLines extends ScrollPane {
     private static final PseudoClass LIT = PseudoClass.getPseudoClass("lit");
-    private static final double LETTERS_MAX = 15;
-    private static final double LETTERS_MIN = 12;
+    private static final double FONT_SIZE_MAX = 15;
+    private static final double FONT_SIZE_MIN = 12;
 
     /// The width of a character and the height of a line, as multiples of the font size.
     private static final double LETTER_WIDTH = 0.6;
@@ -56,10 +56,10 @@ final class CodeLines extends ScrollPane {
         setFocusTraversable(false);
         setAccessibleRole(AccessibleRole.TEXT);
         rows.setMinWidth(USE_PREF_SIZE);
-        setPrefWidth(BESIDE_LINES + CodeExample.LINE_CHARS_MAX * LETTER_WIDTH * LETTERS_MAX);
+        setPrefWidth(BESIDE_LINES + CodeExample.LINE_CHARS_MAX * LETTER_WIDTH * FONT_SIZE_MAX);
         // Use one height for all programs, so that the stage keeps its size when the language
         // changes.
-        setPrefHeight(ABOVE_AND_BELOW + CodeExample.SHOWN_LINES_MAX * LINE_HEIGHT * LETTERS_MAX);
+        setPrefHeight(ABOVE_AND_BELOW + CodeExample.SHOWN_LINES_MAX * LINE_HEIGHT * FONT_SIZE_MAX);
         references.litProperty().subscribe(this::mark);
         references.coloursProperty().subscribe(this::mark);
     }
@@ -69,7 +69,7 @@ final class CodeLines extends ScrollPane {
         double fitting = (width - BESIDE_LINES) / (CodeExample.LINE_CHARS_MAX * LETTER_WIDTH);
         rows.setStyle(
                 "-fx-font-size: "
-                        + Math.clamp(Math.floor(fitting), LETTERS_MIN, LETTERS_MAX)
+                        + Math.clamp(Math.floor(fitting), FONT_SIZE_MIN, FONT_SIZE_MAX)
                         + "px;");
     }
 

@@ -66,7 +66,7 @@ final class LessonStrip extends Strip {
 
     /// Holds the answers or a hint. It shares the bottom line with *Back*, so that the stage keeps
     /// its height.
-    private final VBox last = new VBox();
+    private final VBox answerArea = new VBox();
 
     private final TextField number = new TextField();
 
@@ -138,24 +138,24 @@ final class LessonStrip extends Strip {
 
     private VBox column(LessonView.Actions actions) {
         if (isNarrow) {
-            return new VBox(LINE_GAP, text, last);
+            return new VBox(LINE_GAP, text, answerArea);
         }
         getStyleClass().add(LessonStyles.STEP_STRIP);
         ReviewControls review = new ReviewControls(model, actions, this);
-        HBox bottom = new HBox(LINE_GAP * 2, review, last);
+        HBox bottom = new HBox(LINE_GAP * 2, review, answerArea);
         bottom.setAlignment(Pos.BOTTOM_LEFT);
         bottom.setFillHeight(false);
         review.managedProperty().subscribe(isShown -> PanelParts.show(bottom, isShown));
-        last.getStyleClass().add(LessonStyles.BESIDE_REVIEW);
-        HBox.setHgrow(last, Priority.ALWAYS);
+        answerArea.getStyleClass().add(LessonStyles.BESIDE_REVIEW);
+        HBox.setHgrow(answerArea, Priority.ALWAYS);
         VBox.setVgrow(text, Priority.ALWAYS);
         VBox column = new VBox(BOTTOM_GAP, text, bottom);
         text.getStyleClass().add(LessonStyles.STEP_TEXT);
         stacked.subscribe((before, isStacked) -> {
             review.showSlider(!isStacked);
-            bottom.getChildren().setAll(isStacked ? List.of(review) : List.of(review, last));
+            bottom.getChildren().setAll(isStacked ? List.of(review) : List.of(review, answerArea));
             column.getChildren()
-                    .setAll(isStacked ? List.of(text, last, bottom) : List.of(text, bottom));
+                    .setAll(isStacked ? List.of(text, answerArea, bottom) : List.of(text, bottom));
             shown = null;
             arrange();
         });
@@ -165,7 +165,7 @@ final class LessonStrip extends Strip {
                         stacked,
                         main.widthProperty(),
                         main.heightProperty(),
-                        last.getChildren())) {
+                        answerArea.getChildren())) {
             each.subscribe(() -> makeRoomForOutput(column, bottom));
         }
         widthProperty().subscribe((before, now) -> arrange());
@@ -240,8 +240,8 @@ final class LessonStrip extends Strip {
         Welcome welcome = model.welcomeProperty().get();
         boolean isOnTerm =
                 KeptFocus.onTerm(text, welcome == null ? parts(asked, turn) : parts(welcome, turn));
-        last.getChildren().setAll(welcome == null ? lastPart(asked, turn) : List.of());
-        PanelParts.show(last, !last.getChildren().isEmpty());
+        answerArea.getChildren().setAll(welcome == null ? lastPart(asked, turn) : List.of());
+        PanelParts.show(answerArea, !answerArea.getChildren().isEmpty());
         getStyleClass().remove(LessonStyles.VOTING);
         if (!isNarrow && asked != null && asked.waits() && asked.votes() != null && !isAuto()) {
             getStyleClass().add(LessonStyles.VOTING);
@@ -294,7 +294,7 @@ final class LessonStrip extends Strip {
 
     private boolean isPart(@Nullable Node owner) {
         for (Node node = owner; node != null; node = node.getParent()) {
-            if (node.equals(text) || node.equals(last)) {
+            if (node.equals(text) || node.equals(answerArea)) {
                 return true;
             }
         }
@@ -392,7 +392,7 @@ final class LessonStrip extends Strip {
         setColumnSpan(column, isWide ? 2 : 1);
         bottom.setPadding(new Insets(0, isWide ? main.getWidth() + getHgap() : 0, 0, 0));
         bottom.setMinHeight(
-                isWide && (stacked.get() || last.getChildren().isEmpty())
+                isWide && (stacked.get() || answerArea.getChildren().isEmpty())
                         ? main.getHeight()
                         : USE_COMPUTED_SIZE);
     }
@@ -525,7 +525,7 @@ final class LessonStrip extends Strip {
     private String spoken() {
         List<String> lines = new ArrayList<>();
         List<Node> parts = new ArrayList<>(text.getChildren());
-        parts.addAll(last.getChildren());
+        parts.addAll(answerArea.getChildren());
         for (Node part : parts) {
             if (part instanceof Label line) {
                 lines.add(line.getText());

@@ -281,7 +281,7 @@ public final class LessonView extends BorderPane {
         cause.managedProperty().bind(cause.visibleProperty());
         StackPane middle = new StackPane(pictures);
 
-        stage.tellRecords();
+        stage.showRecordTipsOnClick();
         inPlaceOfStage.setMinSize(0, 0);
         inPlaceOfStage.setVisible(false);
         middle.getChildren().add(inPlaceOfStage);

@@ -42,16 +42,16 @@ final class MissedQuestions extends VBox {
         if (missed.size() > 1) {
             heading.getChildren()
                     .addAll(
-                            turner("missed-before", "‹", say("The question before"), -1),
+                            pagingButton("missed-before", "‹", say("The question before"), -1),
                             place,
-                            turner("missed-next", "›", say("The next question"), 1));
+                            pagingButton("missed-next", "›", say("The next question"), 1));
         }
         missed.forEach(each -> questions.getChildren().add(question(each, isOfClass, actions)));
         getChildren().addAll(heading, questions);
         turn(0);
     }
 
-    private Button turner(String id, String arrow, String spoken, int step) {
+    private Button pagingButton(String id, String arrow, String spoken, int step) {
         Button button = new Button(arrow);
         button.setId(id);
         button.getStyleClass().add(LessonStyles.TURNER);

@@ -110,7 +110,7 @@ final class MoveButtons extends FlowPane {
     private ContextMenu others() {
         Offers offers = source.offers();
         ContextMenu menu = new ContextMenu();
-        things(offers.now())
+        subjects(offers.now())
                 .forEach(thing -> {
                     MenuItem item = new MenuItem(offers.nameOf(thing) + "…");
                     item.setId("other-" + offers.nameOf(thing).replaceAll("[^A-Za-z0-9]+", "-"));
@@ -132,7 +132,7 @@ final class MoveButtons extends FlowPane {
         return menu;
     }
 
-    private static Stream<Subject> things(Snapshot now) {
+    private static Stream<Subject> subjects(Snapshot now) {
         return Stream.<Stream<Subject>>of(
                         now.nodes().stream().map(each -> new Subject.OfNode(each.id())),
                         now.topics().stream()

@@ -104,7 +104,7 @@ final class ReviewControls extends HBox {
         boolean isHidden = model.diagnosis().isHidden();
         boolean isFirst = (model.isAtFirstStep() && !model.isAfterVote()) || isHidden;
         if (isFirst) {
-            leave(back);
+            releaseFocus(back);
         }
         back.setDisable(isFirst);
         boolean isReplayable = model.review().replayableProperty().get() && !isHidden;
@@ -115,13 +115,13 @@ final class ReviewControls extends HBox {
 
     private void show(Node node, boolean shown) {
         if (!shown) {
-            leave(node);
+            releaseFocus(node);
         }
         node.setVisible(shown);
         node.setManaged(shown);
     }
 
-    private void leave(Node control) {
+    private void releaseFocus(Node control) {
         if (getScene() != null && control.equals(getScene().getFocusOwner())) {
             text.requestFocus();
         }

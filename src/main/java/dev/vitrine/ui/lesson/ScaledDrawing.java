@@ -67,14 +67,14 @@ final class ScaledDrawing extends Region {
     /// Sets the function that rates how much of its present content the drawing shows at a size.
     void setRoom(LessonView.Room needed) {
         room = needed;
-        if (times() * shrinking() != scale.getX()) {
+        if (computeScale() * shrinking() != scale.getX()) {
             requestLayout();
         }
     }
 
     /// Computes the largest scale that fits. If [#scaleMin] is larger, the scale grows towards it
     /// as far as the drawing loses no detail.
-    private double times() {
+    private double computeScale() {
         double width = hasSides ? SidesLayout.WIDTH : WIDTH;
         double height = hasSides ? SidesLayout.HEIGHT : HEIGHT;
         double fitting = Math.clamp(Math.min(getWidth() / width, height() / height), 1, SCALE_MAX);
@@ -101,7 +101,7 @@ final class ScaledDrawing extends Region {
 
     @Override
     protected void layoutChildren() {
-        double times = times();
+        double times = computeScale();
         double shown = times * shrinking();
         if (shown != scale.getX()) {
             scale.setX(shown);

@@ -23,7 +23,7 @@ final class SettingChoice extends VBox {
 
     /// True while the code sets the value, so that the listener does not report a choice of the
     /// student.
-    private boolean fills;
+    private boolean isUpdating;
 
     /// @param change called with the value that the student chooses
     SettingChoice(
@@ -53,7 +53,7 @@ final class SettingChoice extends VBox {
         choice.setAccessibleText(name.getText());
         choice.valueProperty()
                 .addListener((of, before, now) -> {
-                    if (!fills && now != null) {
+                    if (!isUpdating && now != null) {
                         change.accept(setting, now);
                     }
                 });
@@ -73,12 +73,12 @@ final class SettingChoice extends VBox {
                 challenge.stateProperty().get() != ChallengeModel.State.CHANGING
                         && !challenge.isToBeRepeated());
         String value = challenge.valuesProperty().get().get(setting.key());
-        fills = true;
+        isUpdating = true;
         if (value != null && !choice.getItems().contains(value)) {
             // The student has set this value with the usual controls of the window.
             choice.getItems().add(value);
         }
         choice.setValue(value);
-        fills = false;
+        isUpdating = false;
     }
 }

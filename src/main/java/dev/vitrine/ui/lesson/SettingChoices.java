@@ -40,7 +40,7 @@ final class SettingChoices extends VBox {
 
     /// The label "You may change:" of each card. These labels are hidden to make space for the
     /// verdict.
-    private final List<Label> invitations = new ArrayList<>();
+    private final List<Label> mayChangeLabels = new ArrayList<>();
 
     /// @param change called with the value that the student chooses
     SettingChoices(LessonModel model, BiConsumer<ChangeableSetting, String> change) {
@@ -66,7 +66,7 @@ final class SettingChoices extends VBox {
 
     private void arrange() {
 
-        invitations.clear();
+        mayChangeLabels.clear();
         Lesson lesson = challenge.lessonProperty().get();
         // A puzzle shows its settings in its own strip.
         Challenge now = lesson == null || lesson.puzzle() != null ? null : lesson.challenge();
@@ -91,7 +91,7 @@ final class SettingChoices extends VBox {
         verdict.setText(isPassed ? "✓ " + say("Test passed") : "✗ " + say("Test failed"));
         verdict.pseudoClassStateChanged(PASSED, isPassed);
         verdict.setVisible(challenge.hasVerdict());
-        for (Label each : invitations) {
+        for (Label each : mayChangeLabels) {
             each.setVisible(!challenge.hasVerdict());
             each.setManaged(each.isVisible());
         }
@@ -101,7 +101,7 @@ final class SettingChoices extends VBox {
         Label title = new Label(SettingText.owner(first, names));
         title.getStyleClass().add(Styles.STRONG);
         Label may = PanelParts.text(say("You may change:"), Styles.MUTED);
-        invitations.add(may);
+        mayChangeLabels.add(may);
         VBox card = new VBox(6, title, may);
         card.getStyleClass().add(Styles.BOX);
         return card;

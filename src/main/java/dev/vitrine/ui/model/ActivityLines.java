@@ -56,7 +56,7 @@ public final class ActivityLines {
         } else if (startMs < 0 || lines.getFirst().seq() == 0) {
             startMs = lines.getFirst().atMs();
         }
-        int known = known(lines);
+        int known = countListed(lines);
         if (known == 0) {
             all.clear();
         }
@@ -70,7 +70,7 @@ public final class ActivityLines {
 
     /// Counts the lines up to the newest one that is already listed. Returns 0 if the lines belong
     /// to another run or moment.
-    private int known(List<ActivityLine> lines) {
+    private int countListed(List<ActivityLine> lines) {
         if (all.isEmpty()) {
             return 0;
         }

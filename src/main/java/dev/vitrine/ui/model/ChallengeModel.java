@@ -7,7 +7,7 @@ import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.ui.model.LessonModel.Verdict;
 
@@ -124,8 +124,8 @@ public final class ChallengeModel {
 
     /// Ends the test, and derives the state from the outcome. A puzzle that passes only by chance
     /// fails.
-    public void end(Outcome outcome) {
-        if (outcome.passed() && isLuck()) {
+    public void end(LessonOutcome outcome) {
+        if (outcome.passed() && passedByChance()) {
             event.set(
                     say(
                             "The harm did not come this time, but only by chance. Your settings do"
@@ -142,7 +142,7 @@ public final class ChallengeModel {
 
     /// Whether a puzzle's test can have passed only by chance, because the settings contain no
     /// remedy. The moves of a puzzle do not cause their harm in every run.
-    private boolean isLuck() {
+    private boolean passedByChance() {
         Lesson now = lesson.get();
         return now != null
                 && now.puzzle() != null

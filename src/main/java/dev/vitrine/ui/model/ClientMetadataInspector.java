@@ -69,8 +69,8 @@ record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
                     Detail.of(
                             say("Metadata"),
                             say("up to date"),
-                            metadata.leaders().stream().allMatch(this::isSo)
-                                    ? lately(metadata)
+                            metadata.leaders().stream().allMatch(this::isUpToDate)
+                                    ? lastOutdatedText(metadata)
                                     : say("for its own partitions")));
         }
         ClientView view = snapshot.client(client);
@@ -92,7 +92,7 @@ record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
                 Severity.WARNING);
     }
 
-    private String lately(ClientMetadata metadata) {
+    private String lastOutdatedText(ClientMetadata metadata) {
         if (metadata.healed().isEmpty()) {
             return "";
         }
@@ -141,13 +141,13 @@ record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
         List<Table> tables = new ArrayList<>();
         List<List<String>> leaders =
                 metadata.leaders().stream()
-                        .sorted(Comparator.comparing((Leader leader) -> isSo(leader)))
+                        .sorted(Comparator.comparing((Leader leader) -> isUpToDate(leader)))
                         .map(leader ->
                                 List.of(
                                         leader.id().toString(),
                                         node(leader.node()),
-                                        truth(leader.id()),
-                                        isSo(leader) ? "" : say("outdated")))
+                                        actualLeader(leader.id()),
+                                        isUpToDate(leader) ? "" : say("outdated")))
                         .toList();
         if (!leaders.isEmpty()) {
             tables.add(
@@ -170,11 +170,11 @@ record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
         return tables;
     }
 
-    private boolean isSo(Leader leader) {
-        return node(leader.node()).equals(truth(leader.id()));
+    private boolean isUpToDate(Leader leader) {
+        return node(leader.node()).equals(actualLeader(leader.id()));
     }
 
-    private String truth(TopicPartition id) {
+    private String actualLeader(TopicPartition id) {
         PartitionView view = snapshot.partition(id.topic(), id.partition());
         return view == null ? UNKNOWN : node(view.leader());
     }

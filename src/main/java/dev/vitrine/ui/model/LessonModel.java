@@ -307,10 +307,10 @@ public final class LessonModel {
     }
 
     private Votes votesSoFar() {
-        return votesByStep.getOrDefault(place(), Votes.NONE);
+        return votesByStep.getOrDefault(stepKey(), Votes.NONE);
     }
 
-    private List<Integer> place() {
+    private List<Integer> stepKey() {
         return List.of(chapter.get(), step.get());
     }
 
@@ -362,7 +362,7 @@ public final class LessonModel {
         ShownQuestion asked = question.get();
         if (asked != null && asked.waits() && asked.votes() != null) {
             Votes changed = change.apply(asked.votes());
-            votesByStep.put(place(), changed.endTyping());
+            votesByStep.put(stepKey(), changed.endTyping());
             question.set(asked.with(changed));
         }
     }

@@ -72,8 +72,8 @@ public final class PuzzleModel {
                         lesson.set(next);
                     }
                 });
-        challenge.stateProperty().subscribe(this::judge);
-        state.subscribe(this::judge);
+        challenge.stateProperty().subscribe(this::updateVerdict);
+        state.subscribe(this::updateVerdict);
     }
 
     /// Begins the first half. If the puzzle is the same as before, it keeps its hint.
@@ -91,7 +91,7 @@ public final class PuzzleModel {
         state.set(PuzzleAttempt.State.STARTING);
         searching.set(false);
         cluster.set(Snapshot.EMPTY);
-        judge();
+        updateVerdict();
     }
 
     /// The puzzle, in either half; empty while the window shows no puzzle.
@@ -163,7 +163,7 @@ public final class PuzzleModel {
     }
 
     /// Where the replay of a verdict begins, in the cluster's time.
-    public long decidingMs() {
+    public long replayStartMs() {
         Trouble trouble = verdict.get().trouble();
         long fromMs =
                 stoppedAtMs
@@ -180,11 +180,11 @@ public final class PuzzleModel {
     public void observe(Snapshot now) {
         if (isShown() && (!hasVerdict() || now.atMs() - AFTER_VERDICT_MS <= stoppedAtMs)) {
             cluster.set(now);
-            judge();
+            updateVerdict();
         }
     }
 
-    private void judge() {
+    private void updateVerdict() {
         verdict.set(
                 puzzle().filter(_ -> hasHarm())
                         .map(it -> PuzzleVerdict.since(it, countedFrom, cluster.get()))

@@ -26,7 +26,7 @@ record BrokerReplicaOffers(Snapshot now, int broker) {
     private Offer moveAll() {
         ReplicaMoves plan = plan(now.partitions());
         Optional<Replicas> stuck = plan.stuckOn(broker);
-        List<Replicas> moves = stuck.isPresent() ? List.of() : plan.off(broker);
+        List<Replicas> moves = stuck.isPresent() ? List.of() : plan.planMovesOff(broker);
         return offer("move-all", say("Move all to other brokers"), moves)
                 .unless(stuck.isPresent(), stuck.map(BrokerReplicaOffers::whyStuck).orElse(""))
                 .unless(moves.isEmpty(), say("It has no replicas."));
@@ -69,7 +69,7 @@ record BrokerReplicaOffers(Snapshot now, int broker) {
         List<Action> back =
                 moves.stream()
                         .flatMap(each -> Stream.ofNullable(now.partition(id(each))))
-                        .map(PartitionOffers::asNow)
+                        .map(PartitionOffers::restoreAssignment)
                         .toList();
         return Offer.of(id, text, Change.of(there, back))
                 .noting(

@@ -217,7 +217,7 @@ public record MoveButton(Kind kind, String name) {
             case CUT_OFF -> say("Cut off a broker");
             case STOP_COPYING -> say("Stop a copy");
             default ->
-                    things(offers.now())
+                    subjects(offers.now())
                             .flatMap(thing -> offerOf(thing, offers).stream())
                             .map(offer -> name + ": " + offer.text())
                             .findFirst()
@@ -228,7 +228,7 @@ public record MoveButton(Kind kind, String name) {
     /// The moves that this button offers now, including refused moves. If there are several, the
     /// student chooses.
     public List<Move> moves(Offers offers) {
-        return things(offers.now())
+        return subjects(offers.now())
                 .flatMap(thing ->
                         offerOf(thing, offers).stream()
                                 .flatMap(offer ->
@@ -253,7 +253,7 @@ public record MoveButton(Kind kind, String name) {
                 .findFirst();
     }
 
-    private Stream<Subject> things(Snapshot now) {
+    private Stream<Subject> subjects(Snapshot now) {
         return switch (kind) {
             case KILL_BROKER, PAUSE_BROKER, CUT_OFF ->
                     now.nodes().stream().map(each -> new Subject.OfNode(each.id()));

@@ -101,7 +101,7 @@ record PartitionOffers(Snapshot now, PartitionView partition) {
                                 preferring(partition.leader()),
                                 new Action.Elect(partition.id(), false)));
         if (partition.preferredLeader() != partition.leader()) {
-            back.add(asNow(partition));
+            back.add(restoreAssignment(partition));
         }
         return Change.of(actions, back);
     }
@@ -112,7 +112,7 @@ record PartitionOffers(Snapshot now, PartitionView partition) {
                 Stream.concat(Stream.of(node), partition.replicas().stream()).distinct().toList());
     }
 
-    static Action asNow(PartitionView partition) {
+    static Action restoreAssignment(PartitionView partition) {
         return new Action.Reassign(partition.id(), partition.replicas());
     }
 
@@ -130,7 +130,9 @@ record PartitionOffers(Snapshot now, PartitionView partition) {
         return Offer.of(
                         "move-" + to,
                         say("To broker %s", to),
-                        Change.of(new Action.Reassign(partition.id(), replicas), asNow(partition)))
+                        Change.of(
+                                new Action.Reassign(partition.id(), replicas),
+                                restoreAssignment(partition)))
                 .unless(
                         partition.replicas().contains(to),
                         say("Broker %s already has a replica of %s.", to, partition.id()))
@@ -153,9 +155,10 @@ record PartitionOffers(Snapshot now, PartitionView partition) {
                                 : Stream.empty())
                 .filter(route ->
                         route.equals(
-                                        Route.ofCopies(
+                                        Route.ofFollowerFetches(
                                                 node, route.to().node(), partition.id().toString()))
-                                || route.equals(Route.ofCopies(node, route.to().node(), "")))
+                                || route.equals(
+                                        Route.ofFollowerFetches(node, route.to().node(), "")))
                 .toList();
     }
 
@@ -175,7 +178,7 @@ record PartitionOffers(Snapshot now, PartitionView partition) {
                         "stop-copying",
                         say("Stop its copying"),
                         new Fault.Hold(
-                                Route.ofCopies(
+                                Route.ofFollowerFetches(
                                         node, partition.leader(), partition.id().toString())))
                 .noting(
                         say(

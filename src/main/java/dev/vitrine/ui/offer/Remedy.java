@@ -30,7 +30,7 @@ public record Remedy(Offer offer) {
                         : all.all().stream()
                                 .filter(each ->
                                         each.kind() == Finding.Kind.NOT_LEADING
-                                                && said.tellsGainOf(each.about()));
+                                                && said.reportsReplicaGainOf(each.about()));
         return Stream.concat(Stream.ofNullable(finding), gains)
                 .flatMap(each ->
                         each.hints().advice().stream().flatMap(advice -> of(advice, each, offers)))

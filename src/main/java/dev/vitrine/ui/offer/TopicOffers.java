@@ -48,7 +48,9 @@ record TopicOffers(Offers offers, TopicView topic) {
                 Offer.of(
                         "needs",
                         say("Replicas that must be in sync"),
-                        IntStream.rangeClosed(1, brokers().size()).mapToObj(this::needs).toList()),
+                        IntStream.rangeClosed(1, brokers().size())
+                                .mapToObj(this::minInSyncOffer)
+                                .toList()),
                 retention(),
                 compaction(),
                 Offer.of("show-settings", say("Settings…"), Page.SETTINGS),
@@ -97,7 +99,7 @@ record TopicOffers(Offers offers, TopicView topic) {
                         Integer.toString(count),
                         Change.of(
                                 changed.stream().map(each -> resized(each, count)).toList(),
-                                changed.stream().map(PartitionOffers::asNow).toList()))
+                                changed.stream().map(PartitionOffers::restoreAssignment).toList()))
                 .unless(
                         topic.partitions().stream().anyMatch(PartitionOffers::isMoving),
                         PartitionOffers.moving())
@@ -123,7 +125,7 @@ record TopicOffers(Offers offers, TopicView topic) {
         return new Action.Reassign(partition.id(), all.stream().filter(kept::contains).toList());
     }
 
-    private Offer needs(int count) {
+    private Offer minInSyncOffer(int count) {
         Change change = setting(Map.of("min.insync.replicas", Integer.toString(count)));
         return Offer.of("needs-" + count, Integer.toString(count), change)
                 .noting(

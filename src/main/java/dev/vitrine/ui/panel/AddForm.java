@@ -42,7 +42,7 @@ public class AddForm extends VBox {
     private static final String LABEL = "form-label";
 
     /// The delay before the form shows its waiting message. Most actions finish sooner.
-    private static final Duration PATIENCE = Duration.millis(400);
+    private static final Duration WAITING_MESSAGE_DELAY = Duration.millis(400);
 
     @FXML private Label head;
     @FXML private GridPane rows;
@@ -51,7 +51,7 @@ public class AddForm extends VBox {
     @FXML private HBox foot;
     @FXML private Button submit;
     private final List<Region> controls = new ArrayList<>();
-    private final PauseTransition patience = new PauseTransition(PATIENCE);
+    private final PauseTransition waitingMessageTimer = new PauseTransition(WAITING_MESSAGE_DELAY);
 
     /// @param id prefix of all ids in the form
     /// @param does the button's text
@@ -197,13 +197,13 @@ public class AddForm extends VBox {
     /// @param what supplies the message that appears if the wait is long
     void showWaiting(Supplier<String> what) {
         submit.setDisable(true);
-        patience.setOnFinished(event -> waiting.setText(what.get()));
-        patience.playFromStart();
+        waitingMessageTimer.setOnFinished(event -> waiting.setText(what.get()));
+        waitingMessageTimer.playFromStart();
     }
 
     /// Shows the error of a failed action, and lets the user change the values and submit again.
     void reject(String sentence) {
-        patience.stop();
+        waitingMessageTimer.stop();
         waiting.setText("");
         submit.setDisable(false);
         rejection.setText(sentence);

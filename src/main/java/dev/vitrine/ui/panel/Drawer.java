@@ -159,7 +159,7 @@ public final class Drawer extends BorderPane {
         return tabs;
     }
 
-    private static void keepWhole(Node tool) {
+    private static void preventShrinking(Node tool) {
         if (tool instanceof Region region && region.getMinWidth() == Region.USE_COMPUTED_SIZE) {
             region.setMinWidth(Region.USE_PREF_SIZE);
         }
@@ -188,7 +188,7 @@ public final class Drawer extends BorderPane {
                         : tabView == null ? story.tools() : tabView.tools();
         tools.getChildren().setAll(its);
         tools.setManaged(!its.isEmpty());
-        its.forEach(Drawer::keepWhole);
+        its.forEach(Drawer::preventShrinking);
         head.fit();
         if (tabView == null) {
             setCenter(pane == null ? story : pane);
@@ -227,7 +227,7 @@ public final class Drawer extends BorderPane {
     }
 
     /// The node that gets the focus when the keyboard enters the drawer.
-    public Node firstStop() {
+    public Node focusTarget() {
         return isFolded ? tabs : getCenter();
     }
 

@@ -80,7 +80,6 @@ public final class FaultForms {
         ask(button, form, () -> new Fault.DelayFrame(frame.frame(), ms.whole()));
     }
 
-
     /// Opens the form that slows down a node's disk.
     public void slowDisk(NodeView node, Node button) {
         int now = node.faults().slowDiskMs();

@@ -209,7 +209,7 @@ public final class FilmBar extends ResponsiveRow {
                         tooMany ? "%s: too many" : "%s",
                         say("%s {picture|pictures}", NumberFormats.grouped(pictures))));
         count.getStyleClass().setAll("label", tooMany ? "v-tone-bad" : Styles.MUTED);
-        about.setText(part().isTooLong() ? RunPart.advice() : part().aboutContents());
+        about.setText(part().isTooLong() ? RunPart.tooLongMessage() : part().aboutContents());
         about.getStyleClass().setAll("label", part().isTooLong() ? "v-tone-bad" : Styles.MUTED);
         time.markSpan(fromMs, toMs);
         fit();

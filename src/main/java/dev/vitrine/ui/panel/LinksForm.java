@@ -75,14 +75,14 @@ final class LinksForm extends AddForm {
         api.offer(apis, route.api().isEmpty() ? ANY : route.api());
         least.offer(Unit.MILLISECONDS, 0, Fault.DELAY_MS_MAX, DELAY_MS);
         most.offer(Unit.MILLISECONDS, 0, Fault.DELAY_MS_MAX, DELAY_MS);
-        onSubmit(this::wrongEnds, () -> action.accept(new Fault.Hold(route())));
+        onSubmit(this::validateEnds, () -> action.accept(new Fault.Hold(route())));
         onPress(
                 delay,
-                this::wrongDelay,
+                this::validateDelay,
                 () -> action.accept(new Fault.Delay(route(), least.whole(), most.whole())));
-        onPress(drop, this::wrongEnds, () -> action.accept(new Fault.Drop(route())));
-        onPress(cut, this::wrongCut, () -> action.accept(cut(false)));
-        onPress(cutOneWay, this::wrongCut, () -> action.accept(cut(true)));
+        onPress(drop, this::validateEnds, () -> action.accept(new Fault.Drop(route())));
+        onPress(cut, this::validateCut, () -> action.accept(cut(false)));
+        onPress(cutOneWay, this::validateCut, () -> action.accept(cut(true)));
         Subscription listed = model.faultsProperty().subscribe(this::show);
         // A closed form is never shown again.
         sceneProperty()
@@ -98,17 +98,16 @@ final class LinksForm extends AddForm {
         error.setOnAction(event -> open.accept(route()));
     }
 
-
     /// The faults that the buttons would apply, without those for which the fields are invalid.
     List<Fault> faults() {
         List<Fault> faults = new ArrayList<>();
-        if (wrongEnds().isEmpty()) {
+        if (validateEnds().isEmpty()) {
             faults.addAll(List.of(new Fault.Hold(route()), new Fault.Drop(route())));
         }
-        if (wrongDelay().isEmpty()) {
+        if (validateDelay().isEmpty()) {
             faults.add(new Fault.Delay(route(), least.whole(), most.whole()));
         }
-        if (wrongCut().isEmpty()) {
+        if (validateCut().isEmpty()) {
             faults.addAll(List.of(cut(false), cut(true)));
         }
         return faults;
@@ -147,7 +146,7 @@ final class LinksForm extends AddForm {
         return ends;
     }
 
-    private Optional<String> wrongEnds() {
+    private Optional<String> validateEnds() {
         Route route = route();
         if (route.from().equals(route.to()) && !route.from().equals(LinkEnd.ANY)) {
             return Optional.of(say("Choose two different ends."));
@@ -157,18 +156,17 @@ final class LinksForm extends AddForm {
                 : Optional.empty();
     }
 
-    private Optional<String> wrongCut() {
+    private Optional<String> validateCut() {
         return ANY.equals(api.getValue())
-                ? wrongEnds()
+                ? validateEnds()
                 : Optional.of(say("A cut blocks all APIs. Choose “any”, or use Drop."));
     }
 
-    private Optional<String> wrongDelay() {
+    private Optional<String> validateDelay() {
         return least.whole() > most.whole()
                 ? Optional.of(say("The minimum delay is longer than the maximum."))
-                : wrongEnds();
+                : validateEnds();
     }
-
 
     private void show(List<Fault> faults) {
         list.getChildren().setAll(PanelParts.heading(say("active faults")));

@@ -53,7 +53,7 @@ final class RecordsPart extends VBox {
     private final Button again;
     private @Nullable TopicPartition shown;
 
-    private final PauseTransition rest = new PauseTransition(REREAD);
+    private final PauseTransition readCooldown = new PauseTransition(REREAD);
     private long highWatermark;
 
     /// The leader's log; null when there is none.
@@ -67,7 +67,7 @@ final class RecordsPart extends VBox {
 
     RecordsPart(Function<TopicPartition, CompletableFuture<List<RecordRow>>> reader) {
         this.reader = reader;
-        rest.setOnFinished(event -> readNews());
+        readCooldown.setOnFinished(event -> readIfChanged());
         again = new Button();
         again.setGraphic(PanelIcon.REFRESH.node());
         again.getStyleClass().add(PanelStyles.QUIET);
@@ -102,18 +102,18 @@ final class RecordsPart extends VBox {
             shown = id;
             reading = false;
             getChildren().clear();
-            rest.stop();
+            readCooldown.stop();
             readTo = -1;
         }
         if (view != null) {
             highWatermark = view.highWatermark();
             log = view.log(view.leader());
-            readNews();
+            readIfChanged();
         }
     }
 
-    private void readNews() {
-        boolean rests = rest.getStatus() == Animation.Status.RUNNING;
+    private void readIfChanged() {
+        boolean rests = readCooldown.getStatus() == Animation.Status.RUNNING;
         if (highWatermark == readTo) {
             return;
         }
@@ -138,14 +138,14 @@ final class RecordsPart extends VBox {
             getChildren().setAll(PanelParts.heading(say("records")), state);
         }
         reading = true;
-        rest.playFromStart();
+        readCooldown.playFromStart();
         Futures.whenDone(
                 reader.apply(id),
                 (rows, failure) -> {
                     if (id.equals(shown)) {
                         reading = false;
                         showRead(id, rows, failure);
-                        readNews();
+                        readIfChanged();
                     }
                 });
     }

@@ -51,7 +51,7 @@ public final class RunSlider extends Region {
     ///
     /// @param toMs [#LASTS] when it is not over
     /// @param text a short label
-    public record Trouble(long fromMs, long toMs, String text) {
+    public record TroubleSpan(long fromMs, long toMs, String text) {
         public static final long LASTS = Long.MAX_VALUE;
     }
 
@@ -60,7 +60,7 @@ public final class RunSlider extends Region {
     private final List<Region> signs = new ArrayList<>();
     private List<Mark> marks = List.of();
     private final List<Region> bars = new ArrayList<>();
-    private List<Trouble> troubles = List.of();
+    private List<TroubleSpan> troubles = List.of();
     private final List<Region> dots = new ArrayList<>();
     private List<Mark> news = List.of();
     private long firstMs;
@@ -91,7 +91,7 @@ public final class RunSlider extends Region {
         return slider;
     }
 
-    void show(List<Mark> now, List<Trouble> wrong, List<Mark> told, long first, long last) {
+    void show(List<Mark> now, List<TroubleSpan> wrong, List<Mark> told, long first, long last) {
         if (!now.equals(marks) || !wrong.equals(troubles) || !told.equals(news)) {
             news = told;
             dots.clear();
@@ -143,7 +143,7 @@ public final class RunSlider extends Region {
         return sign;
     }
 
-    private static Region bar(Trouble trouble) {
+    private static Region bar(TroubleSpan trouble) {
         Region bar = new Region();
         bar.getStyleClass().add("v-time-trouble");
         bar.setAccessibleText(trouble.text());

@@ -115,12 +115,12 @@ final class TableGrid extends VBox {
         double first = 100.0 / columns.size() + 8;
         double all = 0;
         for (int other = 1; other < columns.size(); other++) {
-            all += need(other);
+            all += columnLetters(other);
         }
-        return column == 0 ? first : (100 - first) * need(column) / all;
+        return column == 0 ? first : (100 - first) * columnLetters(column) / all;
     }
 
-    private double need(int column) {
+    private double columnLetters(int column) {
         return Math.max(LETTERS_MIN, columns.get(column).length());
     }
 

@@ -106,7 +106,7 @@ public final class TimeBar extends HBox {
             boolean full,
             List<Run> runs,
             List<RunSlider.Mark> marks,
-            List<RunSlider.Trouble> troubles,
+            List<RunSlider.TroubleSpan> troubles,
             List<RunSlider.Mark> news) {}
 
     @FXML private HBox ofNow;

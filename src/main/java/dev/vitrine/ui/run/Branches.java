@@ -31,7 +31,7 @@ public final class Branches {
     /// second oldest if it was forked from the oldest.
     static final int BRANCHES_MAX = 4;
 
-    private final Consumer<Recording> letGo;
+    private final Consumer<Recording> onDiscard;
     private final List<Branch> all = new ArrayList<>();
     private Branch shown;
 
@@ -42,7 +42,7 @@ public final class Branches {
 
     /// @param letGo receives recordings that are no longer needed
     Branches(Consumer<Recording> letGo) {
-        this.letGo = letGo;
+        this.onDiscard = letGo;
         shown = new Branch(1, new Recording(), null);
         all.add(shown);
         changed();
@@ -63,12 +63,12 @@ public final class Branches {
     void begin(Recording recording, @Nullable Origin origin) {
         int number = origin == null ? 1 : running().number() + 1;
         if (origin == null) {
-            all.forEach(each -> letGo.accept(each.recording()));
+            all.forEach(each -> onDiscard.accept(each.recording()));
             all.clear();
         } else if (all.size() == BRANCHES_MAX) {
             Branch oldest = all.get(all.getFirst() == origin.branch() ? 1 : 0);
             all.remove(oldest);
-            letGo.accept(oldest.recording());
+            onDiscard.accept(oldest.recording());
         }
         all.add(new Branch(number, recording, origin));
         show(running());

@@ -65,7 +65,7 @@ final class Pulse extends AnimationTimer {
     private long handledAtNanos;
 
     /// The events since the last frame.
-    private final List<Event> news = new ArrayList<>();
+    private final List<Event> newEvents = new ArrayList<>();
 
     /// How many events the subscription has dropped so far.
     private long dropped;
@@ -168,7 +168,7 @@ final class Pulse extends AnimationTimer {
 
     private void showPast(long waited, long nowNanos) {
         wasPast = true;
-        RecordedMoment then = travel.takeNews();
+        RecordedMoment then = travel.takeComputedMoment();
         if (then != null) {
             show.accept(then.snapshot(), Math.max(then.ms(), then.snapshot().atMs()));
         }
@@ -196,13 +196,13 @@ final class Pulse extends AnimationTimer {
     }
 
     private void drain(Subscription from) {
-        from.drain(news::add);
+        from.drain(newEvents::add);
         boolean isWhole = from.dropped() == dropped;
         projector.inOrder(isWhole);
         travel.inOrder(isWhole);
         dropped = from.dropped();
         Refusal before = projector.newestRefusal();
-        for (Event event : news) {
+        for (Event event : newEvents) {
             apply(event);
             if (Event.isBetweenNodes(event)) {
                 hasInterNodeEvents = true;
@@ -210,7 +210,7 @@ final class Pulse extends AnimationTimer {
                 hasEvents = true;
             }
         }
-        news.clear();
+        newEvents.clear();
         Refusal newest = projector.newestRefusal();
         if (newest != null && !newest.equals(before)) {
             onRefusal.accept(newest);

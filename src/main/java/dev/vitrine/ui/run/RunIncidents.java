@@ -73,12 +73,12 @@ public final class RunIncidents {
         }
     }
 
-    public List<RunSlider.Trouble> marks() {
+    public List<RunSlider.TroubleSpan> marks() {
         return known.stream()
                 .map(each ->
-                        new RunSlider.Trouble(
+                        new RunSlider.TroubleSpan(
                                 each.fromMs(),
-                                each.lasts() ? RunSlider.Trouble.LASTS : each.toMs(),
+                                each.lasts() ? RunSlider.TroubleSpan.LASTS : each.toMs(),
                                 IncidentText.of(each)))
                 .toList();
     }

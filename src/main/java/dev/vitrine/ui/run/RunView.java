@@ -455,7 +455,7 @@ public final class RunView implements AutoCloseable {
     }
 
     /// The state of the run for a time bar.
-    public TimeBar.State time(List<RunSlider.Trouble> troubles, List<RunSlider.Mark> news) {
+    public TimeBar.State time(List<RunSlider.TroubleSpan> troubles, List<RunSlider.Mark> news) {
         FrameTraffic traffic = pulse.now().traffic();
         Recording recording = travel.recording();
         long lastMs = Math.max(recording.lastMs(), model.nowMs());

@@ -49,7 +49,7 @@ public final class TimeTravel implements AutoCloseable {
     private List<Fault> pastFaults = List.of();
 
     private boolean working;
-    private boolean news;
+    private boolean hasNewMoment;
 
     /// @param onAnotherRun called when another run is shown
     TimeTravel(Commands commands, Runnable onAnotherRun) {
@@ -145,7 +145,7 @@ public final class TimeTravel implements AutoCloseable {
         shown = moment;
         wantedMs = moment.ms();
         pastFaults = faults;
-        news = false;
+        hasNewMoment = false;
     }
 
     /// Shows another run at its end, or the current state of the current run.
@@ -227,7 +227,7 @@ public final class TimeTravel implements AutoCloseable {
         past = true;
         pastFaults = List.of();
         if (!working) {
-            work();
+            computeWantedMoment();
         }
     }
 
@@ -248,7 +248,7 @@ public final class TimeTravel implements AutoCloseable {
     }
 
     /// Computes the requested moment. If another one is requested meanwhile, computes that next.
-    private void work() {
+    private void computeWantedMoment() {
         working = true;
         long ms = wantedMs;
         Recording of = recording;
@@ -257,7 +257,7 @@ public final class TimeTravel implements AutoCloseable {
                 (found, failure) -> {
                     working = false;
                     if (past && of != recording) {
-                        work();
+                        computeWantedMoment();
                         return;
                     }
                     if (!past) {
@@ -265,18 +265,18 @@ public final class TimeTravel implements AutoCloseable {
                     }
                     if (found != null) {
                         shown = found;
-                        news = true;
+                        hasNewMoment = true;
                     }
                     if (wantedMs != ms && failure == null) {
-                        work();
+                        computeWantedMoment();
                     }
                 });
     }
 
     /// Takes the newly computed moment; null if there is none since the last call.
-    @Nullable RecordedMoment takeNews() {
-        RecordedMoment next = news ? shown : null;
-        news = false;
+    @Nullable RecordedMoment takeComputedMoment() {
+        RecordedMoment next = hasNewMoment ? shown : null;
+        hasNewMoment = false;
         return next;
     }
 

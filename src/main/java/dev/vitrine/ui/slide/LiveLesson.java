@@ -11,7 +11,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -100,7 +100,7 @@ public final class LiveLesson implements PlayedLesson {
     }
 
     @Override
-    public Outcome play(Audience audience) throws InterruptedException {
+    public LessonOutcome play(Audience audience) throws InterruptedException {
         return player.play(audience);
     }
 

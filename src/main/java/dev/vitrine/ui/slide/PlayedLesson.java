@@ -4,7 +4,7 @@ import dev.vitrine.cluster.tools.CommandOutput;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.scene.ReceivedRecords;
@@ -38,7 +38,7 @@ public interface PlayedLesson extends AutoCloseable {
     Lesson lesson();
 
     /// Can be called only once.
-    Outcome play(Audience audience) throws InterruptedException;
+    LessonOutcome play(Audience audience) throws InterruptedException;
 
     /// The present state of the first cluster, which may not be at rest.
     Snapshot now();

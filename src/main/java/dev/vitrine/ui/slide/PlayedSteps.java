@@ -5,7 +5,7 @@ import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.expression.Expression;
 import dev.vitrine.lesson.expression.ExpressionEvaluator;
@@ -73,7 +73,7 @@ public final class PlayedSteps implements AutoCloseable {
     /// Can be called only once.
     ///
     /// @param onStep runs on the caller's thread after each step
-    public Outcome play(Runnable onStep) throws InterruptedException {
+    public LessonOutcome play(Runnable onStep) throws InterruptedException {
         LiveLesson started = LiveLesson.record(lesson);
         run = started;
         started.player().findLossesInEachStep();

@@ -7,7 +7,7 @@ import static dev.vitrine.ui.slide.StepPicture.WIDTH;
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.WholeFile;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
@@ -49,7 +49,7 @@ public record Slide(PlayedSteps played, Lesson lesson, int index) {
     public static void playAndWrite(Lesson lesson, int index, SlideFormat format, Path to)
             throws InterruptedException {
         try (PlayedSteps played = new PlayedSteps(lesson.upTo(index + 1))) {
-            Outcome outcome = played.play(() -> {});
+            LessonOutcome outcome = played.play(() -> {});
             if (!outcome.passed()) {
                 throw new UserFacingException(
                         outcome.broken().isEmpty()
@@ -103,7 +103,7 @@ public record Slide(PlayedSteps played, Lesson lesson, int index) {
 
     private StepPicture picture() {
         StepPicture picture = new StepPicture(played, index, true);
-        picture.word(lesson, List.of());
+        picture.applyTexts(lesson, List.of());
         return picture;
     }
 

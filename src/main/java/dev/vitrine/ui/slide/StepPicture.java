@@ -74,7 +74,7 @@ public final class StepPicture implements DrawingSource {
     ///
     /// @param lesson may have other texts than the lesson that was played
     /// @param more further references to draw
-    public void word(Lesson lesson, List<Reference> more) {
+    public void applyTexts(Lesson lesson, List<Reference> more) {
         List<Step> steps = lesson.allSteps();
         Set<Term> terms = EnumSet.allOf(Term.class);
         if (lesson.knows() != null) {

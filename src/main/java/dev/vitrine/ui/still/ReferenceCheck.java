@@ -3,7 +3,7 @@ package dev.vitrine.ui.still;
 import dev.vitrine.cluster.tools.OutputValue;
 import dev.vitrine.lesson.CodePage;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -42,7 +42,7 @@ public final class ReferenceCheck extends StillLesson {
     private final boolean isPuzzle;
 
     /// The problems that this check or the one for another screen has reported.
-    private final Set<List<Object>> said;
+    private final Set<List<Object>> reportedProblems;
 
     /// The measurements of the previous picture in the same chapter; null if there is none.
     private @Nullable StageMeasure before;
@@ -88,7 +88,7 @@ public final class ReferenceCheck extends StillLesson {
             Listener listener,
             Set<List<Object>> said) {
         super(next, played, library, format);
-        this.said = said;
+        this.reportedProblems = said;
         this.isPuzzle = played.lesson().isPuzzle();
         this.where =
                 format.isLecture()
@@ -101,7 +101,7 @@ public final class ReferenceCheck extends StillLesson {
     /// Plays a lesson, and checks it on a small laptop and on a projector.
     ///
     /// @param library in the language of the lesson
-    public static Outcome play(
+    public static LessonOutcome play(
             PlayedLesson played, Audience audience, LessonLibrary library, Listener listener)
             throws InterruptedException {
         Set<List<Object>> said = new HashSet<>();
@@ -115,7 +115,7 @@ public final class ReferenceCheck extends StillLesson {
 
     /// Plays a lesson, and checks it only on a small laptop. That takes half the time of checking
     /// both screens.
-    public static Outcome playOnLaptop(
+    public static LessonOutcome playOnLaptop(
             PlayedLesson played, Audience audience, LessonLibrary library, Listener listener)
             throws InterruptedException {
         try (StillLesson laptop =
@@ -194,7 +194,7 @@ public final class ReferenceCheck extends StillLesson {
         for (Reference each : window.model().shownReferences()) {
             ReferencedElements named = ReferencedElements.of(each, stage.drawing().elements());
             named.problem(visible, scale)
-                    .filter(problem -> said.add(List.of(name, each, problem)))
+                    .filter(problem -> reportedProblems.add(List.of(name, each, problem)))
                     .ifPresent(problem ->
                             problems.add(
                                     "Step %s refers to \"%s\" (%s), but %s %s. %s"
@@ -214,7 +214,7 @@ public final class ReferenceCheck extends StillLesson {
                                                             : named.advice(
                                                                     stage.drawing().elements()))));
             if (each.ends().size() > 1
-                    && named.isDropped(Dropped.Cause.NO_ARROW, stage.drawing().elements())) {
+                    && named.isDropped(Dropped.DropReason.NO_ARROW, stage.drawing().elements())) {
                 listener.crowded(
                         "In step %s %s, the arrow of \"%s\" has no room, so only its word is shown. Use a shorter word, or two things that are further apart."
                                 .formatted(name, where, each.phrase()));

@@ -9,7 +9,7 @@ import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
@@ -290,7 +290,7 @@ public abstract class StillLesson extends ForwardingAudience implements AutoClos
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         super.onEnd(outcome);
         if (isChallenge && outcome.broken().isEmpty()) {
             play.show(() -> model.challenge().end(outcome));

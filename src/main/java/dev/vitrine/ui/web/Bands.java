@@ -26,7 +26,7 @@ final class Bands {
     private static final double SOLID_MAX = 44;
 
     /// A tall element, such as a log or a frame, keeps only this many bands at its top.
-    private static final int BANDS_OF_THING = 2;
+    private static final int BANDS_PER_ELEMENT_MAX = 2;
 
     private static final double ABOVE_NAME = 14;
 
@@ -106,12 +106,12 @@ final class Bands {
                 boolean isCard = CARDS.contains(each.role());
                 if (isFirst && all.isLongSign(each, records)) {
                     all.raise(each.bounds(), NEEDED, 1);
-                    all.raise(each.bounds(), CAPTION, BANDS_OF_THING);
+                    all.raise(each.bounds(), CAPTION, BANDS_PER_ELEMENT_MAX);
                 } else {
                     all.raise(
-                            isCard ? fromName(each) : each.bounds(),
+                            isCard ? boundsBelowTopEdge(each) : each.bounds(),
                             isFirst ? NEEDED : NAMED,
-                            isCard ? 1 : BANDS_OF_THING);
+                            isCard ? 1 : BANDS_PER_ELEMENT_MAX);
                 }
                 if (each.role() == Role.SIGN) {
                     nearestRecord(each.bounds(), records)
@@ -152,7 +152,7 @@ final class Bands {
     }
 
     /// The bounds of a card without its upper edge, where a label of another element may lie.
-    private static Box fromName(DrawnElement card) {
+    private static Box boundsBelowTopEdge(DrawnElement card) {
         Box box = card.bounds();
         double above = Math.min(ABOVE_NAME, box.height() / 2);
         return new Box(box.x(), box.y() + above, box.width(), box.height() - above);
@@ -162,12 +162,12 @@ final class Bands {
     private boolean isLongSign(DrawnElement thing, List<Box> records) {
         List<Band> own = bands.stream().filter(band -> band.reaches(thing.bounds())).toList();
         return thing.role() == Role.SIGN
-                && own.size() > BANDS_OF_THING
+                && own.size() > BANDS_PER_ELEMENT_MAX
                 && records.stream().noneMatch(own.get(1)::reaches);
     }
 
     private void keepHeading(DrawnElement card) {
-        Box box = fromName(card);
+        Box box = boundsBelowTopEdge(card);
         raise(
                 box,
                 Math.clamp(rankOf(box), card.role() == Role.GROUP ? CAPTION : NEEDED, HEADING),

@@ -73,7 +73,7 @@ final class CourseIndex {
         parts(html, true);
         questions(html);
         PageParts.saving(html, library.courseId());
-        PageParts.application(html);
+        PageParts.writeDownloadNote(html);
         return WebPage.of(sheet.end(), title, about, html.close("div"), frames.colors());
     }
 

@@ -128,7 +128,7 @@ public final class LessonPage {
             }
             model.selectedProperty().set(null);
             model.questionProperty().set(asks ? asked : asked.answer(OTHER_ANSWER));
-            keep(step, asked);
+            storeQuestion(step, asked);
         }
         views.put("", view(step, stage));
         model.questionProperty().set(asked);
@@ -162,7 +162,7 @@ public final class LessonPage {
         return answers;
     }
 
-    private void keep(String step, ShownQuestion asked) {
+    private void storeQuestion(String step, ShownQuestion asked) {
         // Choices count from 0 here and from 1 in the file. Brokers have their ids in both.
         long shift = !asked.choices().isEmpty() && asked.choices().getFirst().value() == 0 ? 1 : 0;
         List<Choice> choices =

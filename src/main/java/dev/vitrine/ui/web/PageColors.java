@@ -29,7 +29,7 @@ final class PageColors {
 
     /// @param paint of a drawing in the light theme
     String of(Paint paint) {
-        return known.computeIfAbsent(paint, _ -> variable(paint, DARK.inPlaceOf(paint, LIGHT)));
+        return known.computeIfAbsent(paint, _ -> variable(paint, DARK.convertFrom(paint, LIGHT)));
     }
 
     /// The colour of a label. Text on a cell is dark or light, depending on the cell's colour in
@@ -37,7 +37,7 @@ final class PageColors {
     String ofLetters(Shape.Label label) {
         Paint paint = label.paint();
         return paint.equals(Paint.of(LIGHT.letterOn(label.on())))
-                ? variable(paint, Paint.of(DARK.letterOn(DARK.inPlaceOf(label.on(), LIGHT))))
+                ? variable(paint, Paint.of(DARK.letterOn(DARK.convertFrom(label.on(), LIGHT))))
                 : of(paint);
     }
 

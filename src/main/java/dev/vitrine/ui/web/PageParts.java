@@ -35,7 +35,7 @@ final class PageParts {
                 .text("summary", say("The picture in words"))
                 .empty("ul", "id", "in-words")
                 .close("details");
-        application(html);
+        writeDownloadNote(html);
         html.text("p", note).close("div");
     }
 
@@ -47,7 +47,7 @@ final class PageParts {
 
     /// Writes a note that the page only replays a run. It has a download link only if the build
     /// knows the project's address.
-    static void application(Html html) {
+    static void writeDownloadNote(Html html) {
         String address = BuildInfo.current().address();
         html.open("p")
                 .words(onlyReplays() + " ")

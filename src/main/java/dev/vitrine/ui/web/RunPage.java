@@ -56,7 +56,7 @@ public final class RunPage {
     private final RunPart part;
     private final RecordedRun run;
     private final DateTimeFormatter clock;
-    private final PageFrames frames = new PageFrames(RunPart.advice());
+    private final PageFrames frames = new PageFrames(RunPart.tooLongMessage());
     private final PackedJson shots = new PackedJson();
     private final RunMarks marks;
     private final StageLayout stage = new StageLayout();
@@ -90,7 +90,7 @@ public final class RunPage {
     public static Optional<String> of(
             Recording recording, String title, RunPart part, ZoneId zone, IntPredicate goesOn) {
         if (part.isTooLong()) {
-            throw new PageTooLargeException(RunPart.advice());
+            throw new PageTooLargeException(RunPart.tooLongMessage());
         }
         try (Recording bare =
                 part.hasContents() ? null : RecordingWithoutContents.of(recording, part.toMs())) {

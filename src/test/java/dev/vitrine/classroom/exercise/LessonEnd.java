@@ -6,7 +6,7 @@ import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
@@ -53,7 +53,7 @@ final class LessonEnd implements AutoCloseable {
 
     void play() throws InterruptedException {
         player.setHurrying(true);
-        Outcome outcome = player.play(new Audience() {});
+        LessonOutcome outcome = player.play(new Audience() {});
         player.setHurrying(false);
         assertThat(outcome.passed()).as("%s", outcome).isTrue();
     }

@@ -7,7 +7,7 @@ import dev.vitrine.engine.frame.DecodedField;
 import dev.vitrine.engine.frame.DecodedFrame;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -60,7 +60,7 @@ class KeptFramesTest {
                 assertThat(request.version()).isEqualTo(message.version());
                 assertThat(kept.requestBytes()).isEqualTo(message.requestBytes());
                 assertRead(request);
-                if (message.outcome() == Outcome.ANSWERED) {
+                if (message.outcome() == RequestOutcome.ANSWERED) {
                     assertThat(kept.responseBytes()).isEqualTo(message.responseBytes());
                     assertRead(Objects.requireNonNull(answer));
                 }
@@ -91,7 +91,7 @@ class KeptFramesTest {
 
     private static Optional<Message> answered(Snapshot snapshot, String api) {
         return snapshot.messages().stream()
-                .filter(each -> each.api().equals(api) && each.outcome() == Outcome.ANSWERED)
+                .filter(each -> each.api().equals(api) && each.outcome() == RequestOutcome.ANSWERED)
                 .findFirst();
     }
 

@@ -14,10 +14,10 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -387,7 +387,7 @@ class ProjectorTest {
                 new Event.NodeEnded(2, now + 4, Event.Ending.KILLED, ""));
         assertThat(projector.snapshot().messages())
                 .extracting(Snapshot.Message::outcome)
-                .containsExactly(Outcome.ANSWERED, Outcome.CUT);
+                .containsExactly(RequestOutcome.ANSWERED, RequestOutcome.CUT);
         assertThat(projector.snapshot().messages()).allMatch(Snapshot.Message::isError);
     }
 

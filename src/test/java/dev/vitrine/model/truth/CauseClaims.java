@@ -382,7 +382,7 @@ final class CauseClaims {
                 && !truth.links().isHeld(1, LinkEnd.of(follower), LinkEnd.of(leader), false, false)
                 && !truth.links()
                         .holds()
-                        .contains(new Fault.Hold(Route.ofCopies(follower, leader, id)));
+                        .contains(new Fault.Hold(Route.ofFollowerFetches(follower, leader, id)));
     }
 
     /// Whether a write with acks=all may have to wait.

@@ -2,7 +2,7 @@ package dev.vitrine.model.truth;
 
 import dev.vitrine.cluster.live.NodeStatus;
 import dev.vitrine.engine.event.Event;
-import dev.vitrine.model.projection.outcome.Outcome;
+import dev.vitrine.model.projection.outcome.ActionOutcome;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 
@@ -36,7 +36,7 @@ final class OutcomeClaims {
 
     /// The statements of the outcomes, also of one that the sentence leaves out.
     static Stream<Statement> statements(Snapshot now) {
-        return Stream.concat(Outcome.of(now).stream(), Outcome.ofAction(now).stream())
+        return Stream.concat(ActionOutcome.of(now).stream(), ActionOutcome.ofAction(now).stream())
                 .flatMap(outcome ->
                         Stream.of(outcome.text(), outcome.more())
                                 .filter(each -> !each.isEmpty())

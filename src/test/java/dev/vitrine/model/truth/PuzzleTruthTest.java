@@ -8,7 +8,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.PuzzleVerdict;
@@ -61,7 +61,7 @@ final class PuzzleTruthTest {
     private volatile PuzzleAttempt.State state = PuzzleAttempt.State.STARTING;
     private Player player;
     private FreePlay play;
-    private Future<Outcome> outcome;
+    private Future<LessonOutcome> outcome;
     private SeenRun.Moment now;
 
     private static Stream<String> ids() {
@@ -216,8 +216,8 @@ final class PuzzleTruthTest {
             second = search.result().join().challenge();
         }
         try (Rehearsal replay = new Rehearsal(2)) {
-            Future<Outcome> changed = replay.play(second, second.timings());
-            Future<Outcome> unchanged =
+            Future<LessonOutcome> changed = replay.play(second, second.timings());
+            Future<LessonOutcome> unchanged =
                     replay.play(
                             second,
                             second.timings(),

@@ -6,7 +6,7 @@ import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.edit.ProposedQuestions;
@@ -267,7 +267,7 @@ final class RecordedCausesTest {
                             ends.add(end);
                         }
                     };
-            Outcome outcome =
+            LessonOutcome outcome =
                     ReferenceCheck.play(played, audience, LessonLibrary.shipped("en"), pictures);
             assertThat(outcome.broken()).isEmpty();
             assertThat(outcome.wrong()).isEmpty();

@@ -6,7 +6,7 @@ import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.file.LessonValidator;
 import dev.vitrine.lesson.file.LessonWriter;
@@ -98,7 +98,7 @@ final class SavedLessonsTest {
                 Player.open(lesson, lesson.timings(), new EventHub(), config -> config)) {
             player.setHurrying(true);
             List<Snapshot> ends = new ArrayList<>();
-            Outcome outcome =
+            LessonOutcome outcome =
                     player.play(
                             new Audience() {
                                 @Override

@@ -132,7 +132,7 @@ final class FilmTest {
         Path file = folder.resolve("run.gif");
         FilmPlan plan = plan(FilmKind.GIF);
         List<Integer> progress = new ArrayList<>();
-        assertThat(filming(plan, theme, progress::add).into(file)).isEqualTo(11);
+        assertThat(filming(plan, theme, progress::add).writeTo(file)).isEqualTo(11);
         assertThat(progress).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
         Gif gif = Gif.read(file);
         assertThat(gif.pictures()).hasSize(11);
@@ -150,7 +150,7 @@ final class FilmTest {
     @Test
     void aPngIsExactlyThePictureOfItsMoment(@TempDir Path folder) throws IOException {
         FilmPlan plan = plan(FilmKind.PNG);
-        assertThat(filming(plan, Theme.DARK, _ -> {}).into(folder.resolve("run.png")))
+        assertThat(filming(plan, Theme.DARK, _ -> {}).writeTo(folder.resolve("run.png")))
                 .isEqualTo(11);
         List<BufferedImage> frames = frames(plan, Theme.DARK);
         for (int i = 0; i < 11; i++) {
@@ -193,7 +193,7 @@ final class FilmTest {
                                 filming[0].stop();
                             }
                         });
-        assertThat(filming[0].into(file)).isEqualTo(4);
+        assertThat(filming[0].writeTo(file)).isEqualTo(4);
         assertThat(Gif.read(file).pictures()).hasSize(4);
     }
 
@@ -219,7 +219,7 @@ final class FilmTest {
         CompletableFuture<Integer> made =
                 CompletableFuture.supplyAsync(() -> {
                     try {
-                        return filming.into(file);
+                        return filming.writeTo(file);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -234,7 +234,7 @@ final class FilmTest {
     @EnumSource(FilmKind.class)
     void missingFolderIsReported(FilmKind kind, @TempDir Path folder) {
         Path file = folder.resolve("nowhere").resolve("run" + kind.ending());
-        assertThatThrownBy(() -> filming(plan(kind), Theme.DARK, _ -> {}).into(file))
+        assertThatThrownBy(() -> filming(plan(kind), Theme.DARK, _ -> {}).writeTo(file))
                 .isInstanceOf(NoSuchFileException.class);
     }
 
@@ -243,7 +243,7 @@ final class FilmTest {
         Files.writeString(folder.resolve("run-002.png"), "mine");
         assertThatThrownBy(() ->
                         filming(plan(FilmKind.PNG), Theme.DARK, _ -> {})
-                                .into(folder.resolve("run.png")))
+                                .writeTo(folder.resolve("run.png")))
                 .hasMessageContaining("run-002.png");
         assertThat(folder.resolve("run-002.png")).hasContent("mine");
     }

@@ -61,8 +61,8 @@ final class SignDeclarationTest {
 
     @Test
     void aRackKeepsTheColumnsOfTheBrokers() {
-        assertThat(BrokerNeeds.exist(List.of(), List.of(to(Sign.RACK)), List.of())).isTrue();
-        assertThat(BrokerNeeds.exist(List.of(), List.of(to(Sign.LAG)), List.of())).isFalse();
+        assertThat(BrokerNeeds.needsBrokers(List.of(), List.of(to(Sign.RACK)), List.of())).isTrue();
+        assertThat(BrokerNeeds.needsBrokers(List.of(), List.of(to(Sign.LAG)), List.of())).isFalse();
     }
 
     @Test

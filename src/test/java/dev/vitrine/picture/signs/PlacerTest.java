@@ -66,7 +66,7 @@ class PlacerTest {
         assertThat(drawn.labels()).isEmpty();
         assertThat(drawn.elements())
                 .extracting(DrawnElement::value)
-                .containsExactly(new Dropped(LAG, Dropped.Cause.NO_ROOM));
+                .containsExactly(new Dropped(LAG, Dropped.DropReason.NO_ROOM));
     }
 
     @Test

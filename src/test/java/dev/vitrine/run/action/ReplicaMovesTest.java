@@ -25,7 +25,7 @@ final class ReplicaMovesTest {
                 new ReplicaMoves(List.of(orders(0, 1, 2), orders(1, 2, 1), orders(2, 2, 3)), FOUR);
 
         assertThat(plan.stuckOn(1)).isEmpty();
-        assertThat(plan.off(1)).containsExactly(orders(0, 4, 2), orders(1, 2, 3));
+        assertThat(plan.planMovesOff(1)).containsExactly(orders(0, 4, 2), orders(1, 2, 3));
     }
 
     @Test

@@ -12,7 +12,7 @@ import dev.vitrine.cluster.workload.ProducerPlan;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.model.fault.Fault;
@@ -64,7 +64,7 @@ final class ChallengeLimitsTest {
         List<String> duringTheTest = new ArrayList<>();
         try (Player player =
                 Player.open(LESSON, LESSON.timings(), new EventHub(), config -> config)) {
-            Outcome outcome =
+            LessonOutcome outcome =
                     player.play(
                             new Audience() {
                                 @Override

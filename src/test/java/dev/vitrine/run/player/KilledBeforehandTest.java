@@ -13,7 +13,7 @@ import dev.vitrine.lesson.FaultTemplate;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.fault.Fault;
@@ -133,7 +133,7 @@ final class KilledBeforehandTest {
                         new ClusterObserver(
                                 feed, player.run().cluster(), player.run().workload())) {
             Student student = new Student(lesson, moment, player, observer);
-            Outcome outcome = player.play(student);
+            LessonOutcome outcome = player.play(student);
 
             String story = String.join("\n", student.heard);
             assertThat(outcome.broken()).as(story).isEmpty();

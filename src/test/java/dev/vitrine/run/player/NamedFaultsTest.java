@@ -3,7 +3,7 @@ package dev.vitrine.run.player;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonReader;
 
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /// A fault does what its words say, and no more.
 @Tag("slow")
 final class NamedFaultsTest {
-    private static Outcome play(String steps) throws Exception {
+    private static LessonOutcome play(String steps) throws Exception {
         String text =
                 """
                 {
@@ -36,7 +36,7 @@ final class NamedFaultsTest {
     }
 
     private static void allHolds(String steps) throws Exception {
-        Outcome outcome = play(steps);
+        LessonOutcome outcome = play(steps);
         assertThat(outcome.broken()).isEmpty();
         assertThat(outcome.wrong()).isEmpty();
     }

@@ -9,7 +9,7 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.model.fault.TimeCommand;
@@ -45,7 +45,7 @@ final class PlayerTest {
         return LessonReader.read("small.json", text.formatted(chapter));
     }
 
-    private static Outcome play(String steps) throws Exception {
+    private static LessonOutcome play(String steps) throws Exception {
         try (Rehearsal rehearsal = new Rehearsal(1)) {
             return rehearsal.play(lesson(steps), TimingPreset.CLASSROOM).get();
         }
@@ -53,7 +53,7 @@ final class PlayerTest {
 
     @Test
     void factWaitsUntilTheLogsAreReadable() throws Exception {
-        Outcome outcome =
+        LessonOutcome outcome =
                 play(
                         """
                         { "act": [{ "send": { "producer": "shop", "records": 3 } }],
@@ -121,11 +121,11 @@ final class PlayerTest {
     @Test
     void lessonThatIsLeftBeforeItsClusterIsReadyHasNoOutcome() {
         Lesson lesson = LessonReader.read(Path.of("scenarios", "template.json"));
-        List<Outcome> ends = new ArrayList<>();
+        List<LessonOutcome> ends = new ArrayList<>();
         Audience audience =
                 new Audience() {
                     @Override
-                    public void onEnd(Outcome outcome) {
+                    public void onEnd(LessonOutcome outcome) {
                         ends.add(outcome);
                     }
                 };
@@ -141,7 +141,7 @@ final class PlayerTest {
 
     @Test
     void timedOutWaitEndsTheLessonAfterCheckingItsFacts() throws Exception {
-        Outcome outcome =
+        LessonOutcome outcome =
                 play(
                         """
                         { "wait": [{ "until": "acknowledged(shop) == 1", "withinMs": 1 }],
@@ -173,7 +173,7 @@ final class PlayerTest {
         try (Player player =
                 Player.open(lesson, TimingPreset.CLASSROOM, new EventHub(), config -> config)) {
             List<String> told = new ArrayList<>();
-            Outcome outcome =
+            LessonOutcome outcome =
                     player.play(
                             new Audience() {
                                 @Override
@@ -211,7 +211,7 @@ final class PlayerTest {
 
     @Test
     void waitEndsWhileTimeIsPausedWithoutAUser() throws Exception {
-        Outcome outcome =
+        LessonOutcome outcome =
                 play(
                         """
                         { "act": [
@@ -238,7 +238,7 @@ final class PlayerTest {
                         """);
         try (Player player =
                 Player.open(lesson, TimingPreset.CLASSROOM, new EventHub(), config -> config)) {
-            Outcome outcome =
+            LessonOutcome outcome =
                     player.play(
                             new Audience() {
                                 @Override

@@ -8,7 +8,7 @@ import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonReader;
@@ -131,7 +131,7 @@ final class PlayerWithStudentTest {
                         Player.open(lesson(steps), TimingPreset.CLASSROOM, hub, config -> config)) {
             student.player = player;
             student.feed = feed;
-            Outcome outcome = player.play(student);
+            LessonOutcome outcome = player.play(student);
 
             assertThat(outcome.broken()).isEmpty();
             assertThat(outcome.wrong()).isEmpty();

@@ -3,7 +3,7 @@ package dev.vitrine.run.player;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.file.LessonReader;
 
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ final class TrialRunTest {
     @Test
     void brokenPromiseFailsTheLessonAndNamesItsButton() throws Exception {
         try (Rehearsal rehearsal = new Rehearsal(1)) {
-            Outcome outcome =
+            LessonOutcome outcome =
                     rehearsal
                             .play(
                                     LESSON,

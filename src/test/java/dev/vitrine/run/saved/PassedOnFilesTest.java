@@ -68,7 +68,7 @@ final class PassedOnFilesTest {
     }
 
     private KeptCluster open(Path path) {
-        assertThat(ClusterFile.isOne(path)).isTrue();
+        assertThat(ClusterFile.isSavedCluster(path)).isTrue();
         return KeptCluster.take(ClusterFile.open(path, new KeptClusters(home.resolve("clusters"))));
     }
 
@@ -134,7 +134,7 @@ final class PassedOnFilesTest {
                                 Released.file("4dede6e0/course.zip"),
                                 Released.file("run.vitrine"),
                                 Released.file("my-lesson.json")))
-                .noneMatch(ClusterFile::isOne);
+                .noneMatch(ClusterFile::isSavedCluster);
     }
 
     @Test

@@ -45,7 +45,9 @@ final class ValueMeaningTest {
     }
 
     private List<String> lit(Field field) {
-        return StageLight.lit(value(field), stage).stream().map(DrawnElement::id).toList();
+        return StageLight.elementsToRing(value(field), stage).stream()
+                .map(DrawnElement::id)
+                .toList();
     }
 
     @Test
@@ -67,7 +69,9 @@ final class ValueMeaningTest {
         OutputValue part = new ValueMarks(List.of(text), null, null).marked(value(Field.REPLICAS));
 
         assertThat(part.to() - part.from()).isEqualTo("Replicas: 1".length());
-        assertThat(StageLight.lit(part, stage)).map(DrawnElement::id).containsExactly("0 on 1");
+        assertThat(StageLight.elementsToRing(part, stage))
+                .map(DrawnElement::id)
+                .containsExactly("0 on 1");
     }
 
     @Test
@@ -101,7 +105,7 @@ final class ValueMeaningTest {
         for (Field field : Field.values()) {
             OutputValue alone = new OutputValue(0, 1, field, Map.of(field, "x"));
             assertThat(ValueMeaning.sentence(alone)).endsWith(".").doesNotContain("%");
-            assertThat(StageLight.lit(alone, stage)).isEmpty();
+            assertThat(StageLight.elementsToRing(alone, stage)).isEmpty();
         }
     }
 }

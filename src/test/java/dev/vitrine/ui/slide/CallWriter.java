@@ -15,7 +15,7 @@ import dev.vitrine.lesson.CodePage;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
@@ -72,7 +72,7 @@ final class CallWriter implements Audience {
         try (LiveLesson played = LiveLesson.record(translations.getFirst())) {
             played.player().setTriesControls(true);
             CallWriter writer = new CallWriter(played, translations, source.solves());
-            Outcome outcome = played.play(writer);
+            LessonOutcome outcome = played.play(writer);
             assertThat(outcome.broken()).as(source.name()).isEmpty();
             assertThat(outcome.passed())
                     .as("%s: %s", source.name(), outcome.wrong())
@@ -287,7 +287,7 @@ final class CallWriter implements Audience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         add(Kind.END, List.of());
     }
 

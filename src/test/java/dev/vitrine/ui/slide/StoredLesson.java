@@ -10,7 +10,7 @@ import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.expression.Expression;
@@ -139,7 +139,7 @@ public final class StoredLesson implements PlayedLesson {
     }
 
     @Override
-    public Outcome play(Audience audience) throws InterruptedException {
+    public LessonOutcome play(Audience audience) throws InterruptedException {
         for (StoredCall each : calls) {
             if (each.kind() == StoredCall.Kind.TRIED && !triesControls) {
                 continue;
@@ -318,8 +318,8 @@ public final class StoredLesson implements PlayedLesson {
                         List.of());
     }
 
-    private Outcome outcome() {
-        return new Outcome(
+    private LessonOutcome outcome() {
+        return new LessonOutcome(
                 lesson.id(), lesson.timings(), List.copyOf(results), Map.of(), "", List.of(), 0);
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonWriter;
@@ -137,12 +137,14 @@ final class ReferenceCheckTest {
     }
 
     /// Fails if the stage does not show a reference, or if something on it overlaps or jumps.
-    private static Outcome play(Source run, LessonLibrary library) throws InterruptedException {
+    private static LessonOutcome play(Source run, LessonLibrary library)
+            throws InterruptedException {
         HeadlessDrawing.start();
         PictureFaults findings = new PictureFaults();
         try (PlayedLesson played = run.open(library)) {
             Lesson lesson = played.lesson();
-            Outcome outcome = ReferenceCheck.play(played, new Audience() {}, library, findings);
+            LessonOutcome outcome =
+                    ReferenceCheck.play(played, new Audience() {}, library, findings);
             assertThat(Stream.concat(findings.all().stream(), idsInPlaceOfNames(lesson, findings)))
                     .as(lesson.id())
                     .isEmpty();

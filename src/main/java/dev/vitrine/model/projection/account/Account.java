@@ -60,7 +60,7 @@ public final class Account {
                         .map(line -> line.spelledFor(library));
         return shortened(
                 Stream.concat(
-                                Stream.of(heading(now, account), times.course()),
+                                Stream.of(heading(now, account), times.history()),
                                 Stream.concat(departures(account, library), spelled)
                                         .sorted(Comparator.comparing(line -> !line.isUnusual())))
                         .toList());
@@ -136,7 +136,7 @@ public final class Account {
                         .toList();
         List<String> open =
                 account.errors().keySet().stream()
-                        .filter(UnknownOutcome::follows)
+                        .filter(UnknownOutcome::isUnknownAfter)
                         .sorted()
                         .toList();
         Message text =

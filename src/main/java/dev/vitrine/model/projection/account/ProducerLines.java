@@ -48,7 +48,7 @@ record ProducerLines(Snapshot now, ClientAccount account) {
             lines.add(requests());
         }
         if (!account.written().isEmpty()) {
-            lines.add(places());
+            lines.add(partitionsLine());
         }
         // A batch that is sent again has its old timestamps.
         if (account.count(Count.AGES) > 0 && again == 0) {
@@ -121,7 +121,7 @@ record ProducerLines(Snapshot now, ClientAccount account) {
                         "timestamp");
     }
 
-    private AccountLine places() {
+    private AccountLine partitionsLine() {
         long keys = account.count(Count.KEYS);
         int partitions =
                 Math.max(

@@ -33,7 +33,7 @@ record TimeLines(Snapshot now, ClientTimes times) {
 
     /// The line with the client's history: its connection, first assignment, first fetch, first
     /// produce request and end.
-    AccountLine course() {
+    AccountLine history() {
         long assignedAtMs = times.assignedAtMs();
         return AccountLine.of(
                 false,

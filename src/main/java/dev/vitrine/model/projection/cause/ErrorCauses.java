@@ -88,7 +88,7 @@ final class ErrorCauses implements Copyable {
         Message error =
                 RequestApi.of(e.api()) == RequestApi.PRODUCE
                                 && !e.injected()
-                                && UnknownOutcome.follows(e.error())
+                                && UnknownOutcome.isUnknownAfter(e.error())
                         ? Message.of("%s (%s)", e.error(), UnknownOutcome.words(e.error()))
                         : InjectedErrors.name(e.error(), e.injected());
         changes.add(

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 
 /// Logs the changes of groups and their members, and links each rebalance to its causes.
 final class GroupCauses implements Copyable {
-    private static final int CALLS_MAX = 4;
+    private static final int TRIGGERS_MAX = 4;
 
     private final ChangeLog changes;
     private final Map<String, Map<String, String>> members = new TreeMap<>();
@@ -33,7 +33,7 @@ final class GroupCauses implements Copyable {
     private final Set<String> assigned = new TreeSet<>();
 
     /// By group, the sequence numbers of the changes since its last step that need a new
-    /// assignment. Only the first [#CALLS_MAX] are kept.
+    /// assignment. Only the first [#TRIGGERS_MAX] are kept.
     private final Map<String, List<Long>> calls = new TreeMap<>();
 
     /// The ids of members that no coordinator of this run has admitted. They come from a data
@@ -50,7 +50,7 @@ final class GroupCauses implements Copyable {
         isContinued = true;
     }
 
-    private boolean isOneTooMany(String group) {
+    private boolean exceedsGroupLimit(String group) {
         return !members.containsKey(group) && members.size() >= SnapshotLimits.GROUPS_MAX;
     }
 
@@ -62,7 +62,7 @@ final class GroupCauses implements Copyable {
     }
 
     private void joined(long atMs, String group, String memberId, String clientId) {
-        if (isOneTooMany(group)) {
+        if (exceedsGroupLimit(group)) {
             return;
         }
         Map<String, String> known = members.computeIfAbsent(group, _ -> new TreeMap<>());
@@ -134,7 +134,7 @@ final class GroupCauses implements Copyable {
             return;
         }
         List<Long> known = calls.computeIfAbsent(group, _ -> new ArrayList<>());
-        if (known.size() < CALLS_MAX) {
+        if (known.size() < TRIGGERS_MAX) {
             known.add(changes.nextSeq() - 1);
         }
     }
@@ -157,7 +157,7 @@ final class GroupCauses implements Copyable {
 
     void changed(Event.GroupChanged e) {
         String group = e.group();
-        if (isOneTooMany(group)) {
+        if (exceedsGroupLimit(group)) {
             return;
         }
         TreeSet<String> there = new TreeSet<>();

@@ -34,7 +34,7 @@ final class ThrottlingFold implements Copyable {
     /// A client's throttle is a new change only after this time without one.
     private static final long SAME_CHANGE_MS = 5_000;
 
-    private static final long LOOK_EVERY_MS = 100;
+    private static final long CHECK_INTERVAL_MS = 100;
 
     private record ClientKey(String client, int node, String key) {}
 
@@ -123,7 +123,7 @@ final class ThrottlingFold implements Copyable {
         if (nowMs < nextLookMs) {
             return;
         }
-        nextLookMs = nowMs + LOOK_EVERY_MS;
+        nextLookMs = nowMs + CHECK_INTERVAL_MS;
         endPauses(each -> nowMs - endMs(each) > BETWEEN_PAUSES_MS);
         if (followers.values().removeIf(each -> nowMs - each.last().atMs() > FOLLOWER_KEPT_MS)) {
             view = null;

@@ -89,7 +89,7 @@ final class Elections implements Copyable {
     /// leader, the episode is stuck instead.
     void settle(EpisodeDraft episode) {
         if (leaderless.containsValue(episode)) {
-            episode.stickAt(Step.DECISION);
+            episode.markStuckAt(Step.DECISION);
         } else if (!episode.has(Step.BROKER_RETURNS)) {
             episode.awaitNothing();
         }

@@ -25,7 +25,7 @@ import java.util.Set;
 final class EpisodeDraft implements Copyable {
 
     /// An awaited step is late after this time, in addition to a time limit that it waits for.
-    private static final long PATIENCE_MS = 6_000;
+    private static final long GRACE_MS = 6_000;
 
     private final EpisodeLog log;
     private final long id;
@@ -163,12 +163,12 @@ final class EpisodeDraft implements Copyable {
     ///
     /// @param limitMs the timeout that must expire before the step can come
     void await(Step step, long limitMs) {
-        setAwaited(step, log.nowMs() + limitMs + PATIENCE_MS);
+        setAwaited(step, log.nowMs() + limitMs + GRACE_MS);
     }
 
     /// Marks the step as overdue at once, because it cannot come until somebody repairs the
     /// cluster.
-    void stickAt(Step step) {
+    void markStuckAt(Step step) {
         setAwaited(step, log.nowMs());
     }
 

@@ -93,7 +93,7 @@ final class Failovers implements Copyable {
             return;
         }
         if (cluster.lacksMajority()) {
-            failover.episode.stickAt(Step.NEW_CONTROLLER);
+            failover.episode.markStuckAt(Step.NEW_CONTROLLER);
         } else {
             failover.episode.await(
                     hasController(broker) ? Step.DECISION : Step.NEW_CONTROLLER,

@@ -65,8 +65,9 @@ final class GroupEpisodes implements Copyable {
                                     it.joined(e.clientId(), !e.instanceId().isEmpty(), e.node()));
             case Event.GroupChanged e -> changed(e, groups.containsKey(e.group()));
             case Event.ConsumerRebalanced e -> group(e.group()).ifPresent(it -> rebalanced(it, e));
-            case Event.ConsumerStopping e -> tellAll(it -> it.stopping(e.client()));
-            case Event.ClientStopped e when !isReplaced(e) -> tellAll(it -> it.stopped(e.client()));
+            case Event.ConsumerStopping e -> notifyAllGroups(it -> it.stopping(e.client()));
+            case Event.ClientStopped e when !isReplaced(e) ->
+                    notifyAllGroups(it -> it.stopped(e.client()));
             case Event.RequestReceived e when !active.isEmpty() && isFetch(e) ->
                     active.forEach(
                             (name, it) -> it.fetched(e.clientId(), () -> cluster.committed(name)));
@@ -116,7 +117,7 @@ final class GroupEpisodes implements Copyable {
                 && exception.equals("FencedInstanceIdException");
     }
 
-    private void tellAll(Consumer<GroupRebalances> news) {
+    private void notifyAllGroups(Consumer<GroupRebalances> news) {
         groups.values().forEach(news);
         active.putAll(groups);
     }

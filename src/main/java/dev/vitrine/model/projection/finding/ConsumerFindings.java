@@ -49,7 +49,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
 
     /// The time after which an unchanged commit is reported: more than two of Kafka's intervals
     /// between automatic commits.
-    private static final long STANDS_MS = 11_000;
+    private static final long STALE_COMMIT_MS = 11_000;
 
     /// A consumer that leaves this soon after its first records may not have seen them.
     private static final long AT_ONCE_MS = 1_000;
@@ -93,7 +93,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
     }
 
     /// Whether all requests of this client were recorded, without sampling.
-    private boolean isSeenWhole() {
+    private boolean hasAllRequests() {
         return now.usage().completeFromMs() < client.sinceMs();
     }
 
@@ -114,7 +114,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                 each.origin() == FetchPosition.Origin.END
                                         && each.start() > each.logStart())
                         .toList();
-        if (late.isEmpty() || !isSeenWhole()) {
+        if (late.isEmpty() || !hasAllRequests()) {
             return Optional.empty();
         }
         long offsets = late.stream().mapToLong(each -> each.start() - each.logStart()).sum();
@@ -154,7 +154,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
         if (filled.isEmpty()
                 || client.firstRecordAtMs() != NEVER
                 || client.isInApp()
-                || !isSeenWhole()
+                || !hasAllRequests()
                 || filled.stream().anyMatch(each -> each.origin() != FetchPosition.Origin.COMMIT)
                 || !client.readings().keySet().containsAll(assigned())
                 || !readings().stream().allMatch(this::isAtEnd)) {
@@ -322,7 +322,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
     /// but still commits, still runs its loop. Then this finding says more than [#notFetching], and
     /// replaces it without a longer wait.
     private long standsFrom(long fromMs) {
-        long dueMs = Math.max(fromMs, now.usage().completeFromMs()) + STANDS_MS;
+        long dueMs = Math.max(fromMs, now.usage().completeFromMs()) + STALE_COMMIT_MS;
         return client.committedAtMs() < fromMs + IDLE_MS
                 ? dueMs
                 : notFetching().map(idle -> Math.min(idle.sinceMs(), dueMs)).orElse(dueMs);
@@ -421,7 +421,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                 || client.committedAtMs() != NEVER
                 || MADE_UP_GROUP.matcher(client.group()).matches()
                 || client.isInApp()
-                || !isSeenWhole()
+                || !hasAllRequests()
                 || (group != null && group.lags().stream().anyMatch(this::isCommittedByOthers))) {
             return Optional.empty();
         }

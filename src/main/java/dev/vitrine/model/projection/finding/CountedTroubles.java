@@ -46,7 +46,7 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                         records == total.records()
                                 ? it
                                 : total.parts().size() == 1
-                                        ? inAll(it, total.records())
+                                        ? withTotal(it, total.records())
                                         : it.explained(
                                                 it.setting(),
                                                 Hints.sentences(
@@ -68,7 +68,7 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
 
     /// Appends a sentence with the total number of records, including earlier ones, as the score
     /// shows it.
-    static Trouble inAll(Trouble trouble, long records) {
+    static Trouble withTotal(Trouble trouble, long records) {
         return trouble.explained(
                 trouble.setting(),
                 Hints.sentences(

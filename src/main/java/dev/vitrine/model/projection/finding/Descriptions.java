@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// "why?" where nothing is wrong.
 record Descriptions(Snapshot now) {
     /// The maximum number of topics, and of groups, in the description of the cluster.
-    private static final int THINGS_MAX = 10;
+    private static final int SUBJECTS_MAX = 10;
 
     /// Describes a subject. Empty for a client, which its account describes.
     Stream<Finding> of(Subject subject) {
@@ -28,10 +28,10 @@ record Descriptions(Snapshot now) {
                                     Stream.of(state(cluster(), subject)),
                                     now.topics().stream()
                                             .filter(each -> !each.internal())
-                                            .limit(THINGS_MAX)
+                                            .limit(SUBJECTS_MAX)
                                             .flatMap(each -> of(new Subject.OfTopic(each.name()))),
                                     now.groups().stream()
-                                            .limit(THINGS_MAX)
+                                            .limit(SUBJECTS_MAX)
                                             .flatMap(each -> of(new Subject.OfGroup(each.name()))))
                             .flatMap(each -> each);
             case Subject.OfNode(int id) ->

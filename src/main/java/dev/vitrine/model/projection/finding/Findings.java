@@ -64,7 +64,7 @@ public final class Findings {
                         .flatMap(each -> each)
                         .filter(each -> !isSaidByTrouble(each))
                         .toList();
-        all = ranked(troubles, others.stream().filter(this::isSaidUnasked));
+        all = ranked(troubles, others.stream().filter(this::isShownByDefault));
     }
 
     /// Whether a trouble of the same subject makes this finding redundant.
@@ -109,7 +109,7 @@ public final class Findings {
     /// Whether a finding is shown without the user asking. A broker without replicas and an open
     /// segment are usual. They matter only after the user has added or emptied the broker, or has
     /// changed the topic's settings.
-    private boolean isSaidUnasked(Finding finding) {
+    private boolean isShownByDefault(Finding finding) {
         LastAction last = now.diagnostics().lastAction();
         return switch (finding.kind()) {
             case NO_REPLICAS ->
@@ -142,7 +142,7 @@ public final class Findings {
                         .filter(each ->
                                 (each.trouble() != null && !now.isWatched()) || isWanted.test(each))
                         .toList()
-                : ranked(harms, others.stream().filter(this::isSaidUnasked).filter(isWanted));
+                : ranked(harms, others.stream().filter(this::isShownByDefault).filter(isWanted));
     }
 
     /// The most serious one first.

@@ -121,7 +121,7 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
                                 "key",
                                 0,
                                 new Subject.OfPartition(id.topic(), id.partition()))
-                        .later(Message.of("most records had %s", name));
+                        .withPastText(Message.of("most records had %s", name));
         return Optional.of(
                 found.because(cause, List.of())
                         .explained(
@@ -194,7 +194,7 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
                                 "",
                                 sinceMs,
                                 about)
-                        .later(
+                        .withPastText(
                                 Message.of(
                                         "%s needed %s ms for each record",
                                         client.name(), shown.processingMs()));

@@ -89,7 +89,7 @@ record LossTroubles(Snapshot now, Waits waits, List<Trouble> standing) {
                 cause == null
                         ? explained(found, last)
                         : byFormerLeader(found.becauseOfEarlier(cause, goingOn), last);
-        return all == records ? explained : CountedTroubles.inAll(explained, all);
+        return all == records ? explained : CountedTroubles.withTotal(explained, all);
     }
 
     private Trouble byFormerLeader(Trouble found, Loss loss) {

@@ -41,7 +41,7 @@ record RefusalTroubles(Snapshot now, Waits waits) {
                 .filter(each ->
                         each.client().equals(client)
                                 && !each.error().isEmpty()
-                                && !UnknownOutcome.follows(each.error())
+                                && !UnknownOutcome.isUnknownAfter(each.error())
                                 && now.atMs() - each.atMs() < RecordTotals.STUCK_MS)
                 .findFirst();
     }
@@ -75,7 +75,7 @@ record RefusalTroubles(Snapshot now, Waits waits) {
                 refused.client().isEmpty()
                         ? Message.of("a client without a name")
                         : refused.client();
-        boolean isUnknown = UnknownOutcome.follows(refused.error());
+        boolean isUnknown = UnknownOutcome.isUnknownAfter(refused.error());
         Message harm =
                 refused.error().isEmpty()
                         ? Message.of("Broker %s closed a connection of %s", refused.node(), client)

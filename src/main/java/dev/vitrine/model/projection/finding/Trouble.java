@@ -166,13 +166,13 @@ public record Trouble(
     /// The trouble's own step. Without a step, the next lesser harm, which links the cause to this
     /// harm.
     public Message secondLine() {
-        Trouble next = between();
+        Trouble next = linkingHarm();
         return next == null ? step() : Hints.sentences(Message.of("%s.", next.harm), next.step());
     }
 
     /// The lesser harm for the second line; null if there is none or none is needed. It prefers
     /// another kind, because the same harm of another client explains nothing.
-    private @Nullable Trouble between() {
+    private @Nullable Trouble linkingHarm() {
         return !step().isEmpty() || kind == Kind.FEWER_IN_SYNC
                 ? null
                 : lesser.stream()
@@ -183,7 +183,7 @@ public record Trouble(
 
     /// The sentences on the lesser harms that the [#secondLine] leaves out.
     public List<Message> otherHarms() {
-        Trouble next = between();
+        Trouble next = linkingHarm();
         return lesser.stream()
                 .filter(each -> !each.equals(next))
                 .map(each -> Message.of("%s.", each.harm))
@@ -193,7 +193,7 @@ public record Trouble(
 
     /// @param as the finding's kind: that of this trouble, or [Kind#EARLIER_HARM]
     Finding finding(Kind as) {
-        Trouble next = between();
+        Trouble next = linkingHarm();
         String setting =
                 Stream.of(
                                 setting(),

@@ -119,7 +119,7 @@ public final class AbortedRecordsFold implements Copyable {
     }
 
     /// The number of aborted records in a range of offsets.
-    long among(TopicPartition id, Range offsets) {
+    long countAborted(TopicPartition id, Range offsets) {
         List<Written> all = aborted.get(id);
         return all == null ? 0 : all.stream().mapToLong(each -> offsets.shared(each.records)).sum();
     }

@@ -316,7 +316,7 @@ final class AccountFold implements Copyable {
         change(id, each -> each.afterFetch(use, atMs));
         if (use.kind() == OffsetUse.Kind.FETCHED && tallies.containsKey(id)) {
             Range got = new Range(use.from(), use.to());
-            add(Count.FETCHED_ABORTED, aborted.among(id, got));
+            add(Count.FETCHED_ABORTED, aborted.countAborted(id, got));
             unfiltered.merge(
                     id,
                     got,

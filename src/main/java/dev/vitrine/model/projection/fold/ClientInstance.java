@@ -142,7 +142,7 @@ final class ClientInstance implements Copyable {
                         || isAnotherConsumer(connection)
                         || isAnotherProducer(connection)
                         || asksForOtherTopics(connection)
-                        || startsToCount(connection)
+                        || reusesFirstCorrelationId(connection)
                         || connections.stream().anyMatch(connection::competesWith));
     }
 
@@ -150,7 +150,7 @@ final class ClientInstance implements Copyable {
     static Comparator<ClientInstance> byLikelihood(ClientConnection connection) {
         return Comparator.<ClientInstance, Boolean>comparing(each -> each.isNamedBy(connection))
                 .thenComparing(each -> each.isAssigned(connection))
-                .thenComparing(each -> each.isCountedOnBy(connection))
+                .thenComparing(each -> each.hasNearbyCorrelationId(connection))
                 .thenComparing(each -> each.expects(connection))
                 .thenComparing(each -> !each.hasLeftBefore(connection))
                 .thenComparing(each -> each.connections.contains(connection))
@@ -192,7 +192,7 @@ final class ClientInstance implements Copyable {
                                 each.lastCorrelationId + 1 == connection.firstCorrelationId);
     }
 
-    private boolean isCountedOnBy(ClientConnection connection) {
+    private boolean hasNearbyCorrelationId(ClientConnection connection) {
         return software.startsWith(JAVA)
                 && connection.firstCorrelationId > 1
                 && Math.abs((long) connection.lastCorrelationId - lastCorrelationId)
@@ -277,7 +277,7 @@ final class ClientInstance implements Copyable {
     /// Whether the connection begins with the same correlation id as this client's first
     /// connection. It then belongs to another client, because a Java client uses each correlation
     /// id once.
-    private boolean startsToCount(ClientConnection connection) {
+    private boolean reusesFirstCorrelationId(ClientConnection connection) {
         return software.startsWith(JAVA)
                 && !isClosed()
                 && connection.firstCorrelationId != ClientConnection.NO_REQUEST
@@ -295,7 +295,7 @@ final class ClientInstance implements Copyable {
     boolean hasLeftBefore(ClientConnection connection) {
         return isClosed()
                 && connection.openedAtMs - closedAtMs > RECONNECT_MS
-                && !isCountedOnBy(connection);
+                && !hasNearbyCorrelationId(connection);
     }
 
     /// Whether the client produces or fetches on another connection.

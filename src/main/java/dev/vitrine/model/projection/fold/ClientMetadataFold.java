@@ -138,7 +138,7 @@ public final class ClientMetadataFold implements Copyable {
             for (Stale wrong : List.copyOf(stale.values())) {
                 TopicPartition id = wrong.id();
                 if (id != null && !concerns(id)) {
-                    agree(key(id), atMs);
+                    markCurrent(key(id), atMs);
                 }
             }
             leaders.keySet().forEach(id -> compareLeader(id, atMs));
@@ -151,7 +151,7 @@ public final class ClientMetadataFold implements Copyable {
             if (believed != null && truth != null && !believed.equals(truth) && concerns(id)) {
                 compare(key(id), About.LEADER, id, node(believed), node(truth), atMs);
             } else if (!stale.isEmpty()) {
-                agree(key(id), atMs);
+                markCurrent(key(id), atMs);
             }
         }
 
@@ -191,7 +191,7 @@ public final class ClientMetadataFold implements Copyable {
                 String truth,
                 long atMs) {
             if (believed.equals(truth)) {
-                agree(key, atMs);
+                markCurrent(key, atMs);
                 return;
             }
             Stale known = stale.get(key);
@@ -203,7 +203,7 @@ public final class ClientMetadataFold implements Copyable {
             }
         }
 
-        private void agree(String key, long atMs) {
+        private void markCurrent(String key, long atMs) {
             Stale was = stale.remove(key);
             if (was == null) {
                 return;

@@ -152,7 +152,6 @@ public final class ClientNames implements Copyable {
         }
     }
 
-
     private @Nullable ClientConnection connection(int node, long id, String clientId) {
         ClientConnection connection = connections.get(new Wire(node, id));
         return connection != null
@@ -368,7 +367,6 @@ public final class ClientNames implements Copyable {
             }
         }
     }
-
 
     private Event groupChanged(Event.GroupChanged event) {
         List<Event.GroupMember> named = new ArrayList<>();

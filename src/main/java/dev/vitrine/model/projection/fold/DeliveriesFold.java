@@ -301,7 +301,9 @@ public final class DeliveriesFold implements Copyable {
                 view = null;
             } else if (event.hasError()) {
                 Result result =
-                        UnknownOutcome.follows(event.error()) ? Result.UNCONFIRMED : Result.REFUSED;
+                        UnknownOutcome.isUnknownAfter(event.error())
+                                ? Result.UNCONFIRMED
+                                : Result.REFUSED;
                 put(last.with(result, "").withError(event.error(), event.injected()));
             } else if (hasRate) {
                 attempts.removeIf(

@@ -82,7 +82,7 @@ public final class GroupHistoryFold implements Copyable {
             if (hold.ownership() == Ownership.UNOWNED) {
                 long lengthMs = hold.toMs() - hold.fromMs();
                 unownedMs += lengthMs;
-                if (rebalancing || !endedLate(hold)) {
+                if (rebalancing || !addLateUnownedTime(hold)) {
                     unownedSince += lengthMs;
                 }
             }
@@ -94,7 +94,6 @@ public final class GroupHistoryFold implements Copyable {
             unownedMost = Math.max(unownedMost, partitions);
         }
     }
-
 
     /// @param ofApp whether the member is a consumer of the app, which reports its own partitions
     void joined(Event.GroupMemberJoined event, boolean ofApp) {
@@ -132,7 +131,7 @@ public final class GroupHistoryFold implements Copyable {
     void left(Event.GroupMemberLeft event) {
         view = null;
         leaves(event.memberId(), event.atMs(), ReasonText.message(event.why()));
-        ownership.has(event.memberId(), List.of(), List.of());
+        ownership.setAssignment(event.memberId(), List.of(), List.of());
         ownership.settle(event.atMs());
     }
 
@@ -166,7 +165,7 @@ public final class GroupHistoryFold implements Copyable {
         }
     }
 
-    private void became(String memberId, int epoch, List<TopicPartition> target) {
+    private void updateMember(String memberId, int epoch, List<TopicPartition> target) {
         MemberPast member = members.get(memberId);
         if (member != null && (member.epoch() != epoch || !member.target().equals(target))) {
             members.put(
@@ -183,7 +182,6 @@ public final class GroupHistoryFold implements Copyable {
         }
     }
 
-
     void changed(Event.GroupChanged event) {
         view = null;
         syncMembers(event);
@@ -196,7 +194,7 @@ public final class GroupHistoryFold implements Copyable {
         if (protocol == GroupProtocol.SHARE) {
             // Nobody owns a partition. The first assignment came before the protocol was known.
             ownership.forgetAll(event.atMs());
-            becomes(step.state(), event.atMs());
+            changeState(step.state(), event.atMs());
             return;
         }
         Map<TopicPartition, String> owners = new TreeMap<>();
@@ -215,8 +213,8 @@ public final class GroupHistoryFold implements Copyable {
         if (protocol == GroupProtocol.CLASSIC) {
             classic(event, step.state(), owners, assignments);
         } else {
-            ownership.takeFromAllBut(owners, id -> false);
-            owners.forEach(ownership::isOf);
+            ownership.unassignChangedOwners(owners, id -> false);
+            owners.forEach(ownership::assign);
         }
         ownership.retainMembers(assignments.keySet());
         if (event.members().isEmpty()) {
@@ -227,7 +225,7 @@ public final class GroupHistoryFold implements Copyable {
             // On a fast computer the new assignment follows in the same millisecond.
             ownership.reportUnowned();
         }
-        becomes(step.state(), event.atMs());
+        changeState(step.state(), event.atMs());
     }
 
     /// Adds and removes members whose joining or leaving had no event, because another coordinator
@@ -269,21 +267,21 @@ public final class GroupHistoryFold implements Copyable {
                 }
             }
         }
-        ownership.takeFromAllBut(
+        ownership.unassignChangedOwners(
                 owners,
                 id ->
                         !allJoined
                                 && !owners.containsKey(id)
                                 && assignments.containsKey(ownership.owner(id))
                                 && ownership.markRevoking(id, ownership.owner(id)));
-        owners.forEach(ownership::isOf);
+        owners.forEach(ownership::assign);
         if (settled) {
-            ownership.readsOnly(id -> false, event.atMs());
-            assignments.forEach((memberId, its) -> became(memberId, event.generation(), its));
+            ownership.removeUnread(id -> false, event.atMs());
+            assignments.forEach((memberId, its) -> updateMember(memberId, event.generation(), its));
         }
     }
 
-    private void becomes(GroupState next, long atMs) {
+    private void changeState(GroupState next, long atMs) {
         boolean another =
                 next != state
                         || states.view().isEmpty()
@@ -323,7 +321,6 @@ public final class GroupHistoryFold implements Copyable {
                 heartbeats);
     }
 
-
     void targeted(Event.TargetAssignmentComputed event) {
         if (protocol == GroupProtocol.SHARE) {
             return;
@@ -336,11 +333,11 @@ public final class GroupHistoryFold implements Copyable {
                     targeted.addAll(its);
                     MemberPast member = members.get(memberId);
                     if (member != null) {
-                        became(memberId, member.epoch(), its);
+                        updateMember(memberId, member.epoch(), its);
                     }
                 });
         ownership.reads(targeted);
-        ownership.readsOnly(targeted::contains, event.atMs());
+        ownership.removeUnread(targeted::contains, event.atMs());
         ownership.settle(event.atMs());
     }
 
@@ -348,16 +345,16 @@ public final class GroupHistoryFold implements Copyable {
         view = null;
         MemberPast member = members.get(event.memberId());
         if (member != null) {
-            became(event.memberId(), event.memberEpoch(), member.target());
+            updateMember(event.memberId(), event.memberEpoch(), member.target());
         }
         if (protocol == GroupProtocol.SHARE) {
             return;
         }
-        ownership.has(event.memberId(), ids(event.assigned()), ids(event.pendingRevocation()));
-        ownership.readsOnly(targeted::contains, event.atMs());
+        ownership.setAssignment(
+                event.memberId(), ids(event.assigned()), ids(event.pendingRevocation()));
+        ownership.removeUnread(targeted::contains, event.atMs());
         ownership.settle(event.atMs());
     }
-
 
     void rebalanced(Event.ConsumerRebalanced event) {
         view = null;
@@ -417,7 +414,6 @@ public final class GroupHistoryFold implements Copyable {
         return found;
     }
 
-
     void requested(Event.RequestReceived event) {
         switch (RequestApi.of(event.api())) {
             case JOIN_GROUP -> {
@@ -430,7 +426,7 @@ public final class GroupHistoryFold implements Copyable {
             case SYNC_GROUP -> {
                 if (joinedSettled.remove(event.clientId())) {
                     joinGroups--; // no rebalance came of it
-                } else if (rebalancing || !syncedLate()) {
+                } else if (rebalancing || !addLateSyncGroup()) {
                     syncGroups++;
                 }
             }
@@ -451,7 +447,7 @@ public final class GroupHistoryFold implements Copyable {
     /// a new partition only after it has received its assignment.
     ///
     /// @return false if the period began after the last rebalance, or if there was no rebalance
-    private boolean endedLate(Hold unowned) {
+    private boolean addLateUnownedTime(Hold unowned) {
         long lengthMs = unowned.toMs() - unowned.fromMs();
         return ownership.isFromBefore(unowned)
                 && rebalances.replace(rebalances.nextSeq() - 1, last -> last.andLate(0, lengthMs));
@@ -461,7 +457,7 @@ public final class GroupHistoryFold implements Copyable {
     /// rebalance, and those of other members may arrive later.
     ///
     /// @return false if there was no rebalance
-    private boolean syncedLate() {
+    private boolean addLateSyncGroup() {
         return rebalances.replace(rebalances.nextSeq() - 1, last -> last.andLate(1, 0));
     }
 
@@ -475,7 +471,7 @@ public final class GroupHistoryFold implements Copyable {
                 && kept.removeIf(id ->
                         ownership.markRevoking(id, memberId)
                                 && !ownership.isReportedBy(memberId, id))) {
-            ownership.has(memberId, kept, List.of());
+            ownership.setAssignment(memberId, kept, List.of());
             ownership.settle(atMs);
         }
     }
@@ -484,7 +480,6 @@ public final class GroupHistoryFold implements Copyable {
         view = null;
         resets = change.apply(resets);
     }
-
 
     /// Appends the current lag of each partition to its series.
     ///

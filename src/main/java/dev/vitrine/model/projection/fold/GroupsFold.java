@@ -49,7 +49,7 @@ public final class GroupsFold implements Copyable {
     private long nextPartitionLagSampleMs = Long.MIN_VALUE;
 
     /// The histories of the groups with recent events, the most recent last.
-    private final Map<String, GroupHistoryFold> pasts = new LinkedHashMap<>();
+    private final Map<String, GroupHistoryFold> histories = new LinkedHashMap<>();
 
     /// The unanswered OffsetCommit requests without a member id, such as an administrator's offset
     /// reset.
@@ -181,9 +181,8 @@ public final class GroupsFold implements Copyable {
         emit(event.atMs(), severity, event.group(), words);
     }
 
-
     public void rebalanced(Event.ConsumerRebalanced event) {
-        GroupHistoryFold past = pasts.get(event.group());
+        GroupHistoryFold past = histories.get(event.group());
         if (past != null) {
             past.rebalanced(event);
         }
@@ -194,7 +193,7 @@ public final class GroupsFold implements Copyable {
         if (group != null && group.isShared()) {
             group.shares.setPaused(event.client(), !event.partitions().isEmpty());
         }
-        GroupHistoryFold past = pasts.get(event.group());
+        GroupHistoryFold past = histories.get(event.group());
         if (past != null) {
             past.paused(event);
         }
@@ -202,12 +201,12 @@ public final class GroupsFold implements Copyable {
 
     public void clientStopped(Event.ClientStopped event) {
         groups.values().forEach(group -> group.shares.setPaused(event.client(), false));
-        List.copyOf(pasts.values())
+        List.copyOf(histories.values())
                 .forEach(past -> past.clientStopped(event.client(), event.atMs()));
     }
 
     public void requested(Event.RequestReceived event) {
-        GroupHistoryFold past = pasts.get(event.group());
+        GroupHistoryFold past = histories.get(event.group());
         if (past != null && groups.containsKey(event.group())) {
             past.requested(event);
             Event.Sender sender = event.sender();
@@ -227,7 +226,7 @@ public final class GroupsFold implements Copyable {
     }
 
     private void changeResets(String group, UnaryOperator<OffsetResets> change) {
-        GroupHistoryFold past = pasts.get(group);
+        GroupHistoryFold past = histories.get(group);
         if (past != null) {
             past.changeResets(change);
         }
@@ -277,11 +276,11 @@ public final class GroupsFold implements Copyable {
     }
 
     private GroupHistoryFold past(String group, long atMs) {
-        GroupHistoryFold known = pasts.remove(group);
+        GroupHistoryFold known = histories.remove(group);
         GroupHistoryFold past = known == null ? new GroupHistoryFold(atMs) : known;
-        pasts.put(group, past);
-        if (pasts.size() > GroupHistory.GROUPS_MAX) {
-            pasts.remove(pasts.keySet().iterator().next());
+        histories.put(group, past);
+        if (histories.size() > GroupHistory.GROUPS_MAX) {
+            histories.remove(histories.keySet().iterator().next());
         }
         return past;
     }
@@ -397,7 +396,7 @@ public final class GroupsFold implements Copyable {
     }
 
     public void deleted(Event.GroupDeleted event) {
-        pasts.remove(event.group());
+        histories.remove(event.group());
         if (groups.remove(event.group()) != null) {
             activity.emit(
                     event.atMs(),
@@ -410,7 +409,7 @@ public final class GroupsFold implements Copyable {
     }
 
     public void topicDeleted(String topic, long atMs) {
-        List.copyOf(pasts.values()).forEach(past -> past.topicDeleted(topic, atMs));
+        List.copyOf(histories.values()).forEach(past -> past.topicDeleted(topic, atMs));
         for (Group group : groups.values()) {
             group.shares.topicDeleted(topic);
             group.committed.keySet().removeIf(id -> id.topic().equals(topic));
@@ -439,7 +438,7 @@ public final class GroupsFold implements Copyable {
         if (nowMs >= nextPartitionLagSampleMs) {
             long samples = (nowMs - nextPartitionLagSampleMs) / GroupHistory.LAG_SAMPLE_MS + 1;
             nextPartitionLagSampleMs += samples * GroupHistory.LAG_SAMPLE_MS;
-            pasts.forEach((name, past) -> {
+            histories.forEach((name, past) -> {
                 Group group = groups.get(name);
                 if (group != null) {
                     past.sampled(
@@ -502,7 +501,7 @@ public final class GroupsFold implements Copyable {
     }
 
     private GroupHistory pastOf(String group) {
-        GroupHistoryFold past = pasts.get(group);
+        GroupHistoryFold past = histories.get(group);
         return past == null ? GroupHistory.NONE : past.view();
     }
 

@@ -3,7 +3,7 @@ package dev.vitrine.model.projection.fold;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Timeline.Beats;
 
@@ -38,7 +38,7 @@ final class HeartbeatFold implements Copyable {
     }
 
     static boolean isBeat(Message message) {
-        return message.outcome() == Outcome.ANSWERED
+        return message.outcome() == RequestOutcome.ANSWERED
                 && !message.isError()
                 && switch (RequestApi.of(message.api())) {
                     case HEARTBEAT,

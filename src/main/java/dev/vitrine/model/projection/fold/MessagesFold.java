@@ -4,7 +4,7 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Timeline;
 
@@ -42,7 +42,7 @@ public final class MessagesFold implements Copyable {
         }
         flow.requested(event.node(), ofNode, event.atMs());
         ClientsFold.Wire wire = new ClientsFold.Wire(event.node(), event.connection());
-        end(wire, event.atMs(), Outcome.UNANSWERED, null);
+        end(wire, event.atMs(), RequestOutcome.UNANSWERED, null);
         Cell cell =
                 new Cell(
                         ofNode ? ofNodes : ofClients,
@@ -61,7 +61,7 @@ public final class MessagesFold implements Copyable {
                                 0,
                                 0,
                                 event.atMs(),
-                                Outcome.WAITING,
+                                RequestOutcome.WAITING,
                                 STILL_WAITING,
                                 "",
                                 false));
@@ -73,18 +73,22 @@ public final class MessagesFold implements Copyable {
 
     public void answered(Event.ResponseSent event) {
         ClientsFold.Wire wire = new ClientsFold.Wire(event.node(), event.connection());
-        end(wire, event.atMs(), event.bytes() == 0 ? Outcome.UNANSWERED : Outcome.ANSWERED, event);
+        end(
+                wire,
+                event.atMs(),
+                event.bytes() == 0 ? RequestOutcome.UNANSWERED : RequestOutcome.ANSWERED,
+                event);
     }
 
     public void disconnected(int node, long connection, long atMs) {
-        end(new ClientsFold.Wire(node, connection), atMs, Outcome.CUT, null);
+        end(new ClientsFold.Wire(node, connection), atMs, RequestOutcome.CUT, null);
     }
 
     public void nodeEnded(int node, long atMs) {
         List<ClientsFold.Wire> cut =
                 waiting.keySet().stream().filter(wire -> wire.node() == node).toList();
         for (ClientsFold.Wire wire : cut) {
-            end(wire, atMs, Outcome.CUT, null);
+            end(wire, atMs, RequestOutcome.CUT, null);
         }
     }
 
@@ -103,7 +107,7 @@ public final class MessagesFold implements Copyable {
     private void end(
             ClientsFold.Wire wire,
             long atMs,
-            Outcome outcome,
+            RequestOutcome outcome,
             Event.@Nullable ResponseSent answer) {
         Cell cell = waiting.remove(wire);
         if (cell == null) {

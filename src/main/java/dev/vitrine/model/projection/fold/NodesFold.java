@@ -69,7 +69,7 @@ public final class NodesFold implements Copyable {
                         0,
                         "",
                         before == null ? NodeFaults.NONE : before.faults().afterStart()));
-        live(event.node(), event.atMs(), NodeState.RUNNING);
+        addLifeChange(event.node(), event.atMs(), NodeState.RUNNING);
         appliedOffsets.put(event.node(), NOTHING_APPLIED);
         activity.emit(
                 event.atMs(),
@@ -121,7 +121,7 @@ public final class NodesFold implements Copyable {
 
     public void paused(Event.NodePaused event) {
         NodeState state = event.paused() ? NodeState.PAUSED : NodeState.RUNNING;
-        live(event.node(), event.atMs(), state);
+        addLifeChange(event.node(), event.atMs(), state);
         NodeView node = nodes.get(event.node());
         if (node != null) {
             put(node.withState(state, event.atMs(), ""));
@@ -162,12 +162,12 @@ public final class NodesFold implements Copyable {
         return lives.view();
     }
 
-    private void live(int node, long atMs, NodeState state) {
+    private void addLifeChange(int node, long atMs, NodeState state) {
         lives.add(new LifeChange(node, atMs, state));
     }
 
     public void stopping(Event.NodeStopping event) {
-        live(event.node(), event.atMs(), NodeState.STOPPING);
+        addLifeChange(event.node(), event.atMs(), NodeState.STOPPING);
         become(event.node(), NodeState.STOPPING, event.atMs(), "");
         activity.emit(
                 event.atMs(),
@@ -199,7 +199,7 @@ public final class NodesFold implements Copyable {
                                     text(event.node()), event.detail());
                     case FAILED -> Message.of("%s failed: %s", text(event.node()), event.detail());
                 };
-        live(event.node(), event.atMs(), state);
+        addLifeChange(event.node(), event.atMs(), state);
         become(event.node(), state, event.atMs(), event.detail());
         if (controller.node() == event.node()) {
             controller = new Controller(Controller.NOBODY, controller.epoch());

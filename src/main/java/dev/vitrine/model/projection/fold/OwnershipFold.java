@@ -92,10 +92,10 @@ final class OwnershipFold implements Copyable {
         return lane.paused ? Ownership.PAUSED : Ownership.OWNED;
     }
 
-
     /// Replaces a member's assignment with the partitions that it keeps and the partitions that it
     /// must revoke.
-    void has(String member, Collection<TopicPartition> kept, Collection<TopicPartition> toGiveUp) {
+    void setAssignment(
+            String member, Collection<TopicPartition> kept, Collection<TopicPartition> toGiveUp) {
         Set<TopicPartition> all = new TreeSet<>(kept);
         all.addAll(toGiveUp);
         lanes.forEach((id, lane) -> {
@@ -113,7 +113,7 @@ final class OwnershipFold implements Copyable {
     }
 
     /// Assigns a partition to a member.
-    void isOf(TopicPartition id, String member) {
+    void assign(TopicPartition id, String member) {
         Lane lane = lane(id);
         if (lane != null) {
             lane.passTo(member);
@@ -122,7 +122,8 @@ final class OwnershipFold implements Copyable {
 
     /// Unassigns each partition whose current owner differs from its entry in `owners`, unless
     /// `keeps` accepts the partition.
-    void takeFromAllBut(Map<TopicPartition, String> owners, Predicate<TopicPartition> keeps) {
+    void unassignChangedOwners(
+            Map<TopicPartition, String> owners, Predicate<TopicPartition> keeps) {
         lanes.forEach((id, lane) -> {
             if (!lane.owner.equals(owners.getOrDefault(id, "")) && !keeps.test(id)) {
                 lane.passTo("");
@@ -166,7 +167,7 @@ final class OwnershipFold implements Copyable {
     }
 
     /// Removes the partitions that the group no longer reads, except those with an owner.
-    void readsOnly(Predicate<TopicPartition> read, long atMs) {
+    void removeUnread(Predicate<TopicPartition> read, long atMs) {
         List<TopicPartition> unread =
                 lanes.entrySet().stream()
                         .filter(entry -> entry.getValue().owner.isEmpty())
@@ -191,7 +192,6 @@ final class OwnershipFold implements Copyable {
         }
         countUnowned();
     }
-
 
     /// A consumer of a lesson joined. From now on it owns only the partitions that it reports.
     void expectReports(String member) {
@@ -241,7 +241,6 @@ final class OwnershipFold implements Copyable {
             }
         });
     }
-
 
     /// Ends the hold of each partition whose owner or ownership has changed, and begins a new hold.
     /// Call it after each change.

@@ -37,7 +37,7 @@ final class ProducerStalls implements Copyable {
     /// Handles an error response to this producer, and remembers it if it is a refusal.
     void answered(Event.ResponseSent answer) {
         if (RequestApi.of(answer.api()) == RequestApi.PRODUCE
-                && !UnknownOutcome.follows(answer.error())
+                && !UnknownOutcome.isUnknownAfter(answer.error())
                 && !ROUTINE.contains(answer.error())) {
             refusal = answer;
         }

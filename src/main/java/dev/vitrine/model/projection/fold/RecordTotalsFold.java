@@ -275,7 +275,7 @@ public final class RecordTotalsFold implements Copyable {
                                 : shown.neverCommits() ? Way.NEVER_COMMITS : Way.NOT_COMMITTED;
                 add(
                         new RecordTotals.Key(Kind.READ_ABORTED, group, ""),
-                        aborted.among(id, fresh),
+                        aborted.countAborted(id, fresh),
                         e);
                 caughtUp(group, id, fresh, e);
             }
@@ -358,7 +358,7 @@ public final class RecordTotalsFold implements Copyable {
         if (!e.found()
                 && !groups.hasMembers(e.group())
                 && usage.consumersOf(e.group()).allMatch(ClientActivity::hasLeft)) {
-            passOver(
+            countUnread(
                     Kind.SKIPPED,
                     e.group(),
                     id,
@@ -376,7 +376,7 @@ public final class RecordTotalsFold implements Copyable {
     private void deleted(Event.LogStartMoved e, HarmCauses causes) {
         TopicPartition id = new TopicPartition(e.topic(), e.partition());
         for (String group : groups.readersOf(id)) {
-            passOver(
+            countUnread(
                     Kind.DELETED_UNREAD,
                     group,
                     id,
@@ -405,7 +405,7 @@ public final class RecordTotalsFold implements Copyable {
                     .filter(each -> each.name().equals(e.client()))
                     .flatMap(each -> each.readings().values().stream())
                     .forEach(got ->
-                            passOver(
+                            countUnread(
                                     Kind.SKIPPED,
                                     start.group(),
                                     got.id(),
@@ -429,7 +429,7 @@ public final class RecordTotalsFold implements Copyable {
 
     /// Counts the records in an offset range as skipped or deleted. Ignores records that are not in
     /// the leader's log, or were already read or counted.
-    private void passOver(
+    private void countUnread(
             Kind kind, String group, TopicPartition id, Range offsets, Supplier<How> how, Event e) {
         PartitionView partition = topics.partition(id);
         ReplicaView log = partition == null ? null : partition.log(partition.leader());

@@ -33,7 +33,7 @@ final class SharesFold implements Copyable {
 
     /// Updates a partition's leader, and returns the partition's state. Returns null for an
     /// outdated leader epoch, or if the partition limit is reached.
-    private @Nullable Part led(TopicPartition id, int leader, int leaderEpoch) {
+    private @Nullable Part updateLeader(TopicPartition id, int leader, int leaderEpoch) {
         Part part =
                 parts.size() < SnapshotLimits.GROUP_PARTITIONS_MAX
                         ? parts.computeIfAbsent(id, _ -> new Part())
@@ -49,7 +49,7 @@ final class SharesFold implements Copyable {
 
     void loaded(Event.SharePartitionLoaded event) {
         Part part =
-                led(
+                updateLeader(
                         new TopicPartition(event.topic(), event.partition()),
                         event.node(),
                         event.leaderEpoch());
@@ -65,7 +65,7 @@ final class SharesFold implements Copyable {
     /// @return the new spans
     List<ShareSpan> changed(Event.ShareRecordsChanged event, String client) {
         Part part =
-                led(
+                updateLeader(
                         new TopicPartition(event.topic(), event.partition()),
                         event.node(),
                         event.leaderEpoch());
@@ -92,7 +92,7 @@ final class SharesFold implements Copyable {
         TopicPartition id = new TopicPartition(event.topic(), event.partition());
         view = null;
         parts.remove(id);
-        Part part = event.startOffset() < 0 ? null : led(id, -1, -1);
+        Part part = event.startOffset() < 0 ? null : updateLeader(id, -1, -1);
         if (part != null) {
             part.startOffset = event.startOffset();
         }

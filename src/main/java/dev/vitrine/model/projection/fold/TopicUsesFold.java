@@ -130,16 +130,16 @@ public final class TopicUsesFold implements Copyable {
         }
         nextForgetMs = nowMs + FORGET_EVERY_MS;
         List<TopicUse> all = List.copyOf(uses.values());
-        if (all.stream().anyMatch(this::hasLostItsCard)) {
+        if (all.stream().anyMatch(this::isClientDropped)) {
             uses.clear();
             for (TopicUse use : all) {
-                String id = hasLostItsCard(use) ? use.client() + "@" + nowMs : use.id();
+                String id = isClientDropped(use) ? use.client() + "@" + nowMs : use.id();
                 put(use.with(id, use.group(), use.writes(), use.reads()));
             }
         }
     }
 
-    private boolean hasLostItsCard(TopicUse use) {
+    private boolean isClientDropped(TopicUse use) {
         return !use.inApp() && !use.isForgotten() && !clients.has(use.client());
     }
 

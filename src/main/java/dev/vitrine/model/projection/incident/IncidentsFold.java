@@ -34,7 +34,7 @@ public final class IncidentsFold implements Copyable {
     private final RebalanceLoops loops = new RebalanceLoops();
     private final LagTrends lags = new LagTrends();
     private final TreeSet<Integer> brokers = new TreeSet<>();
-    private final TreeSet<Integer> letIn = new TreeSet<>();
+    private final TreeSet<Integer> unfencedBrokers = new TreeSet<>();
     private final TreeSet<Integer> down = new TreeSet<>();
     private boolean wasWhole;
     private long nextLookMs = Long.MIN_VALUE;
@@ -69,7 +69,7 @@ public final class IncidentsFold implements Copyable {
             }
             case Event.BrokerFencingChanged e -> {
                 if (!e.fenced()) {
-                    letIn.add(e.broker());
+                    unfencedBrokers.add(e.broker());
                 }
             }
             default -> {
@@ -92,14 +92,14 @@ public final class IncidentsFold implements Copyable {
     public void look(long nowMs, int underReplicated, int leaderless) {
         wasWhole |=
                 !brokers.isEmpty()
-                        && letIn.containsAll(brokers)
+                        && unfencedBrokers.containsAll(brokers)
                         && down.isEmpty()
                         && underReplicated + leaderless == 0;
         if (wasWhole) {
             Subject cluster = new Subject.OfCluster();
-            is(Kind.BROKERS_DOWN, cluster, nowMs, down.size(), 0, nowMs);
-            is(Kind.LEADERLESS, cluster, nowMs, leaderless, 0, nowMs);
-            is(Kind.UNDER_REPLICATED, cluster, nowMs, underReplicated, 0, nowMs);
+            updateIncident(Kind.BROKERS_DOWN, cluster, nowMs, down.size(), 0, nowMs);
+            updateIncident(Kind.LEADERLESS, cluster, nowMs, leaderless, 0, nowMs);
+            updateIncident(Kind.UNDER_REPLICATED, cluster, nowMs, underReplicated, 0, nowMs);
         }
     }
 
@@ -116,7 +116,7 @@ public final class IncidentsFold implements Copyable {
                 loops.wereStoppedOnPurpose(group.name());
             }
             RebalanceLoops.Loop loop = loops.of(group.name(), nowMs);
-            is(
+            updateIncident(
                     Kind.REBALANCE_LOOP,
                     about,
                     loop.fromMs(),
@@ -124,7 +124,7 @@ public final class IncidentsFold implements Copyable {
                     loop.withinMs(),
                     nowMs);
             LagTrends.Growth growth = lags.of(group, loops.isAtRest(group.name()), usage, nowMs);
-            is(
+            updateIncident(
                     new Incident(
                             Kind.GROWING_LAG,
                             about,
@@ -139,7 +139,7 @@ public final class IncidentsFold implements Copyable {
         lags.keepOnly(there);
         for (Key key : List.copyOf(lasting.keySet())) {
             if (key.about instanceof Subject.OfGroup(String name) && !there.contains(name)) {
-                is(key.kind, key.about, nowMs, 0, 0, nowMs);
+                updateIncident(key.kind, key.about, nowMs, 0, 0, nowMs);
             }
         }
     }
@@ -147,11 +147,12 @@ public final class IncidentsFold implements Copyable {
     /// Begins, updates or ends the incident of this kind and subject.
     ///
     /// @param count 0 if there is no such incident now
-    private void is(Kind kind, Subject about, long fromMs, long count, long withinMs, long nowMs) {
-        is(new Incident(kind, about, fromMs, Incident.LASTS, count, withinMs), nowMs);
+    private void updateIncident(
+            Kind kind, Subject about, long fromMs, long count, long withinMs, long nowMs) {
+        updateIncident(new Incident(kind, about, fromMs, Incident.LASTS, count, withinMs), nowMs);
     }
 
-    private void is(Incident found, long nowMs) {
+    private void updateIncident(Incident found, long nowMs) {
         Key key = new Key(found.kind(), found.about());
         Incident before = lasting.get(key);
         if (found.count() == 0) {

@@ -135,11 +135,11 @@ final class ClientInvariants {
                 case Event.TopicDeleted e ->
                         committed.keySet().removeIf(key -> key.id.topic().equals(e.topic()));
                 case Event.OffsetCommitted e -> committed(e);
-                default -> outOfPromise();
+                default -> exemptBrokenPartitions();
             }
         }
 
-        private void outOfPromise() {
+        private void exemptBrokenPartitions() {
             for (Durability.Broken broken : durability.broken()) {
                 if (broken.id().topic().equals(OffsetsTopic.NAME)) {
                     exempt(

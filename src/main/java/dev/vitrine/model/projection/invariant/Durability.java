@@ -76,12 +76,12 @@ final class Durability implements Copyable {
             case Event.PartitionChanged e -> changed(e);
             case Event.NodeEnded e -> {
                 if (e.ending() == Event.Ending.POWER_LOST) {
-                    places.values().forEach(known -> forgets(e.atMs(), e.node(), known));
+                    places.values().forEach(known -> markWeak(e.atMs(), e.node(), known));
                 }
             }
             case Event.FaultInjected e -> {
                 int node = wiped(e);
-                places.values().forEach(known -> forgets(e.atMs(), node, known));
+                places.values().forEach(known -> markWeak(e.atMs(), node, known));
             }
             case Event.LogCut e ->
                     // Match by topic name, because the node may not have reported the topic's id
@@ -89,7 +89,7 @@ final class Durability implements Copyable {
                     places.values().stream()
                             .filter(known -> known.newest.topic().equals(e.topic()))
                             .filter(known -> known.newest.partition() == e.partition())
-                            .forEach(known -> forgets(e.atMs(), e.node(), known));
+                            .forEach(known -> markWeak(e.atMs(), e.node(), known));
             case Event.TopicDeleted e -> {
                 String identity = TopicsFold.identity(e.topic(), e.topicId());
                 places.keySet().removeIf(place -> place.topic().equals(identity));
@@ -123,7 +123,7 @@ final class Durability implements Copyable {
                 Boolean.parseBoolean(
                         settings.ofTopic(now.topic(), "unclean.leader.election.enable", "false"));
         if (another && (followed || mayBeUnclean)) {
-            out(
+            revokeGuarantee(
                     now.atMs(),
                     known,
                     Message.of(
@@ -136,7 +136,7 @@ final class Durability implements Copyable {
         check(now.atMs(), known);
     }
 
-    private void forgets(long atMs, int node, Known known) {
+    private void markWeak(long atMs, int node, Known known) {
         if (known.holders().contains(node)) {
             known.weak.add(node);
             check(atMs, known);
@@ -145,7 +145,7 @@ final class Durability implements Copyable {
 
     private void check(long atMs, Known known) {
         if (!known.weak.isEmpty() && known.weak.containsAll(known.holders())) {
-            out(
+            revokeGuarantee(
                     atMs,
                     known,
                     Message.of(
@@ -154,7 +154,7 @@ final class Durability implements Copyable {
         }
     }
 
-    private void out(long atMs, Known known, Message why) {
+    private void revokeGuarantee(long atMs, Known known, Message why) {
         if (known.whyNot.isEmpty()) {
             known.whyNot = why;
             broken.add(

@@ -20,7 +20,7 @@ final class QuorumDurability implements Copyable {
     private final Map<Integer, Long> wiped = new TreeMap<>();
 
     private long furthest = -1;
-    private int forgetful = -1;
+    private int lastWipedVoter = -1;
     private boolean lost;
 
     void accept(Event event) {
@@ -34,7 +34,7 @@ final class QuorumDurability implements Copyable {
                 int node = Durability.wiped(e);
                 if (voters.contains(node)) {
                     wiped.put(node, furthest);
-                    forgetful = node;
+                    lastWipedVoter = node;
                 }
             }
             default -> {}
@@ -63,6 +63,6 @@ final class QuorumDurability implements Copyable {
     Message whyNot() {
         return Message.of(
                 "the disk of broker %s was wiped, and with it its votes and" + " its metadata log",
-                forgetful);
+                lastWipedVoter);
     }
 }

@@ -164,7 +164,7 @@ public final class MetricsFold implements Copyable {
     void pass(long nowMs) {
         Counts ofUsers = health.ofUsers();
         boolean hadEvents =
-                seconds.pass(
+                seconds.completeSeconds(
                         nowMs,
                         new PerSecondMetricsFold.Gauges(
                                 ofUsers.underReplicated(),

@@ -94,7 +94,7 @@ final class PerSecondMetricsFold implements Copyable {
         }
     }
 
-    /// Whether the counted second is over. Then [#pass] needs the gauges.
+    /// Whether the counted second is over. Then [#completeSeconds] needs the gauges.
     boolean isDue(long nowMs) {
         return nowMs >= endMs;
     }
@@ -103,7 +103,7 @@ final class PerSecondMetricsFold implements Copyable {
     ///
     /// @return whether the last completed second is the one that was being counted; false if empty
     ///   seconds followed it
-    boolean pass(long nowMs, Gauges gauges) {
+    boolean completeSeconds(long nowMs, Gauges gauges) {
         if (endMs == 0) {
             endMs = nowMs / SECOND_MS * SECOND_MS + SECOND_MS;
             return false;

@@ -3,7 +3,7 @@ package dev.vitrine.model.projection.news;
 import dev.vitrine.model.projection.cause.CauseChain;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
-import dev.vitrine.model.projection.outcome.Outcome;
+import dev.vitrine.model.projection.outcome.ActionOutcome;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -29,7 +29,7 @@ public record Headline(
         @Nullable News news,
         @Nullable Finding finding,
         @Nullable ClusterChange action,
-        @Nullable Outcome outcome,
+        @Nullable ActionOutcome outcome,
         long atMs) {
     /// How long the second line responds to an action that has not caused the worst trouble.
     public static final long ANSWER_MS = 6_000;
@@ -49,7 +49,7 @@ public record Headline(
         return new Headline(news.text(), Message.EMPTY, news, null, null, null, news.atMs());
     }
 
-    static Headline of(Outcome outcome) {
+    static Headline of(ActionOutcome outcome) {
         return new Headline(
                 outcome.text(), outcome.more(), null, null, null, outcome, outcome.atMs());
     }
@@ -96,7 +96,7 @@ public record Headline(
     }
 
     /// Whether a line reports that the broker has got a replica, or is in sync again.
-    public boolean tellsGainOf(Subject broker) {
+    public boolean reportsReplicaGainOf(Subject broker) {
         return (outcome != null && outcome.subjects().contains(broker))
                 || (news != null
                         && broker instanceof Subject.OfNode(int id)

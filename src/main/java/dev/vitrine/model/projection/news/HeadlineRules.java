@@ -4,7 +4,7 @@ import dev.vitrine.engine.event.ActionKind;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.news.News.Kind;
-import dev.vitrine.model.projection.outcome.Outcome;
+import dev.vitrine.model.projection.outcome.ActionOutcome;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.LastAction;
@@ -90,7 +90,9 @@ final class HeadlineRules {
             case TROUBLE -> trouble();
             case OUTCOME ->
                     answersActions
-                            ? Outcome.of(now).flatMap(each -> before(each, firstFrom(Rule.ROUTINE)))
+                            ? ActionOutcome.of(now)
+                                    .flatMap(each ->
+                                            outcomeBeforeSideEffect(each, firstFrom(Rule.ROUTINE)))
                             : Optional.empty();
             case ROUTINE -> routine(firstFrom(Rule.REMARK));
             case REMARK -> remark();
@@ -127,7 +129,9 @@ final class HeadlineRules {
                                         || !REPEAT_TROUBLES.contains(each.news().kind()))
                         .or(() -> action);
         return newer.map(Headline::of)
-                .or(() -> Outcome.ofAction(now).flatMap(each -> before(each, answer)))
+                .or(() ->
+                        ActionOutcome.ofAction(now)
+                                .flatMap(each -> outcomeBeforeSideEffect(each, answer)))
                 .or(() -> answer)
                 .map(Headline.of(standing.getFirst())::followedBy);
     }
@@ -147,13 +151,13 @@ final class HeadlineRules {
         }
         return Optional.of(
                 newsFrom(worst.atMs())
-                        .map(since -> worst.followedBy(since).followedBy(withoutLoss(since)))
+                        .map(since -> worst.followedBy(since).followedBy(textWithNoLossNote(since)))
                         .orElse(worst));
     }
 
     /// The headline's text, with a reassurance appended if a failover has certainly lost no
     /// acknowledged record. A student wants to know that after a failover.
-    private Message withoutLoss(Headline told) {
+    private Message textWithNoLossNote(Headline told) {
         boolean isWhole =
                 told.news() != null
                         && told.news().kind() == Kind.FAILOVER
@@ -195,7 +199,8 @@ final class HeadlineRules {
 
     /// A headline that puts an outcome before its side effects, such as a rebalance. Empty if the
     /// latest headline is too late to be a side effect, or is routine news.
-    private static Optional<Headline> before(Outcome outcome, Optional<Headline> latest) {
+    private static Optional<Headline> outcomeBeforeSideEffect(
+            ActionOutcome outcome, Optional<Headline> latest) {
         Headline first = Headline.of(outcome);
         Headline other = latest.orElse(null);
         if (other == null) {

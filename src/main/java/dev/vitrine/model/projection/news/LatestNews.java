@@ -30,7 +30,7 @@ final class LatestNews {
 
     /// @param all oldest first
     static Optional<Headline> of(Snapshot now, List<News> all) {
-        List<News> together = together(all);
+        List<News> together = newestBurst(all);
         List<News> valid =
                 together.stream()
                         .filter(each -> !isOutdated(each, together) && each.holdsIn(now))
@@ -65,7 +65,7 @@ final class LatestNews {
     /// The newest news item and the items just before it, oldest first. ISR news with the same
     /// reason as a leader change is left out, because the failover sentence also covers the
     /// broker's other partitions.
-    private static List<News> together(List<News> all) {
+    private static List<News> newestBurst(List<News> all) {
         int from = all.size();
         while (from > 0
                 && (from == all.size()

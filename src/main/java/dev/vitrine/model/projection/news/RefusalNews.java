@@ -42,7 +42,7 @@ final class RefusalNews {
                 ? Draft.of(
                         News.Kind.REFUSAL,
                         Message.of(
-                                UnknownOutcome.follows(answer.error())
+                                UnknownOutcome.isUnknownAfter(answer.error())
                                         ? "A broker answered %s with %s, so the outcome is unknown"
                                         : "A broker refused %s with %s",
                                 answer.client(),

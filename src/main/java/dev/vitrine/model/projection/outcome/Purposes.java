@@ -1,7 +1,7 @@
 package dev.vitrine.model.projection.outcome;
 
 import dev.vitrine.engine.event.Event;
-import dev.vitrine.model.projection.outcome.Outcome.Kind;
+import dev.vitrine.model.projection.outcome.ActionOutcome.Kind;
 import dev.vitrine.model.projection.snapshot.LastAction;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -23,13 +23,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the [Outcome] of an action whose news would report only side effects. Other actions need
-/// no outcome, because the news reports their intended result, such as the failover after a kill.
+/// Finds the [ActionOutcome] of an action whose news would report only side effects. Other actions
+/// need no outcome, because the news reports their intended result, such as the failover after a
+/// kill.
 record Purposes(LastAction action, Snapshot now) {
     /// Empty while the action has not reached its goal, and for actions without an outcome.
-    Optional<Outcome> find() {
+    Optional<ActionOutcome> find() {
         return switch (action.kind()) {
-            case START -> stillDown().or(this::samePlace);
+            case START -> stillDown().or(this::staticMemberReturned);
             case RESTART -> restarted();
             case CONFIGURE -> topicSettings();
             case CONFIGURE_AT_START ->
@@ -61,15 +62,15 @@ record Purposes(LastAction action, Snapshot now) {
         };
     }
 
-    private Outcome outcome(Kind kind, Subject about, Message text) {
-        return new Outcome(kind, text, Message.EMPTY, List.of(about), action.ended().atMs());
+    private ActionOutcome outcome(Kind kind, Subject about, Message text) {
+        return new ActionOutcome(kind, text, Message.EMPTY, List.of(about), action.ended().atMs());
     }
 
     private static String listed(Stream<?> things) {
         return things.map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    private Optional<Outcome> stillDown() {
+    private Optional<ActionOutcome> stillDown() {
         NodeView started = now.node(action.ended().target());
         List<Integer> down =
                 now.nodes().stream()
@@ -79,7 +80,7 @@ record Purposes(LastAction action, Snapshot now) {
         return started == null || !started.broker() || !started.isUp() || down.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new Outcome(
+                        new ActionOutcome(
                                 Kind.STILL_DOWN,
                                 Message.of(
                                         "Broker %s runs again. {3$Broker|Brokers} %s {3$is|are}"
@@ -90,7 +91,7 @@ record Purposes(LastAction action, Snapshot now) {
                                 action.ended().atMs()));
     }
 
-    private Optional<Outcome> samePlace() {
+    private Optional<ActionOutcome> staticMemberReturned() {
         ClientView client = now.client(action.name());
         GroupView group =
                 client == null || !client.settings().containsKey("group.instance.id")
@@ -118,7 +119,7 @@ record Purposes(LastAction action, Snapshot now) {
                                                 was -> was.assignment().equals(each.assignment())));
         return isBack
                 ? Optional.of(
-                        new Outcome(
+                        new ActionOutcome(
                                 Kind.SAME_PLACE,
                                 Message.of(
                                         "%s has its partitions again without a rebalance, because"
@@ -139,7 +140,7 @@ record Purposes(LastAction action, Snapshot now) {
         return changed;
     }
 
-    private Optional<Outcome> restarted() {
+    private Optional<ActionOutcome> restarted() {
         ClientView client = now.client(action.name());
         if (client == null || !client.isHere()) {
             return Optional.empty();
@@ -169,7 +170,7 @@ record Purposes(LastAction action, Snapshot now) {
     }
 
     /// Empty unless several settings have changed, because a single change has its own sentence.
-    private Optional<Outcome> topicSettings() {
+    private Optional<ActionOutcome> topicSettings() {
         TopicView topic = now.topic(action.name());
         return topic == null
                 ? Optional.empty()
@@ -192,7 +193,7 @@ record Purposes(LastAction action, Snapshot now) {
                 .findFirst();
     }
 
-    private Optional<Outcome> replicationFactor() {
+    private Optional<ActionOutcome> replicationFactor() {
         return now.topics().stream()
                 .filter(topic ->
                         !topic.internal()
@@ -215,7 +216,7 @@ record Purposes(LastAction action, Snapshot now) {
     }
 
     /// The outcome for a broker that has given up all its replicas, or has got its first replicas.
-    private Optional<Outcome> replicasOfBroker() {
+    private Optional<ActionOutcome> replicasOfBroker() {
         return now.nodes().stream()
                 .map(NodeView::id)
                 .filter(id -> {
@@ -241,7 +242,7 @@ record Purposes(LastAction action, Snapshot now) {
                 .count();
     }
 
-    private Optional<Outcome> stored() {
+    private Optional<ActionOutcome> stored() {
         ClientView producer = now.client(action.name());
         long records =
                 now.diagnostics()
@@ -260,7 +261,7 @@ record Purposes(LastAction action, Snapshot now) {
                                         producer.name(), records)));
     }
 
-    private Outcome clusterBack() {
+    private ActionOutcome clusterBack() {
         Event.LastRun last = action.lastRun();
         List<Message> differences = new ArrayList<>();
         List<Integer> back = last.down().stream().filter(now::isUp).toList();
@@ -288,7 +289,7 @@ record Purposes(LastAction action, Snapshot now) {
                     Message.of("%s {partition has|partitions have} another leader.", moved));
         }
         differences.add(Message.of("The time bar starts at zero."));
-        return new Outcome(
+        return new ActionOutcome(
                 Kind.CLUSTER_BACK,
                 Message.of("Your cluster is back."),
                 Message.join(" ", differences),

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// Finds the outcomes of troubles that have ended since the last action: stuck records were stored,
 /// or a group has caught up. An outcome also says so if no harm remains.
 record Recoveries(Snapshot now) {
-    Stream<Outcome> find() {
+    Stream<ActionOutcome> find() {
         LastAction action = now.diagnostics().lastAction();
         long fromMs = action == null ? 0 : action.before().atMs();
         return now.diagnostics().totals().all().entrySet().stream()
@@ -26,14 +26,14 @@ record Recoveries(Snapshot now) {
                                 : Stream.of(caughtUp(each.getKey().name(), each.getValue())));
     }
 
-    private Stream<Outcome> storedLate(String name, Total total) {
+    private Stream<ActionOutcome> storedLate(String name, Total total) {
         boolean hasLost =
                 now.usage().losses().stream().anyMatch(each -> each.client().equals(name));
         return Stream.ofNullable(now.client(name))
                 .filter(each -> !each.asksForNoAnswer())
                 .map(_ ->
-                        new Outcome(
-                                Outcome.Kind.STORED_LATE,
+                        new ActionOutcome(
+                                ActionOutcome.Kind.STORED_LATE,
                                 Message.of(
                                         "%s has now stored the %s {record that was|records that"
                                                 + " were} stuck.",
@@ -43,15 +43,15 @@ record Recoveries(Snapshot now) {
                                 total.atMs()));
     }
 
-    private Outcome caughtUp(String name, Total total) {
+    private ActionOutcome caughtUp(String name, Total total) {
         RecordTotals totals = now.diagnostics().totals();
         // Repeated reads are counted only for the records of the app's producers.
         boolean isWhole =
                 now.topics().stream().noneMatch(Snapshot.TopicView::isFedFromOutside)
                         && Stream.of(Kind.SKIPPED, Kind.DELETED_UNREAD, Kind.READ_TWICE)
                                 .allMatch(kind -> totals.of(kind, name) == 0);
-        return new Outcome(
-                Outcome.Kind.CAUGHT_UP,
+        return new ActionOutcome(
+                ActionOutcome.Kind.CAUGHT_UP,
                 Message.of("%s has caught up: it has read the records that waited.", name),
                 isWhole ? Message.of("It has missed none, and read none twice.") : Message.EMPTY,
                 List.of(

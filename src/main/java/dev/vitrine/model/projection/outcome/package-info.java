@@ -1,4 +1,4 @@
-/// Describes the result of an action, and the recovery from a trouble. Begin with [Outcome].
+/// Describes the result of an action, and the recovery from a trouble. Begin with [ActionOutcome].
 @NullMarked
 package dev.vitrine.model.projection.outcome;
 

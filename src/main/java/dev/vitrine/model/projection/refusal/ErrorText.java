@@ -139,7 +139,7 @@ record ErrorText(KnownCluster cluster, Event.RequestReceived request) {
     }
 
     private Message ofGroup(Errors error) {
-        String group = Names.shown(request.group());
+        String group = Names.sanitized(request.group());
         return switch (error) {
             case INVALID_SESSION_TIMEOUT ->
                     Message.of(
@@ -194,7 +194,7 @@ record ErrorText(KnownCluster cluster, Event.RequestReceived request) {
 
     /// Why a topic that a client needs does not exist.
     static Message ofMissing(KnownCluster cluster, String topic) {
-        String name = Names.shown(topic);
+        String name = Names.sanitized(topic);
         Reason why = cluster.whyNotCreated(topic).orElse(null);
         if (why instanceof Reason.TopicRejected(String error, String _)
                 && error.equals(Errors.INVALID_REPLICATION_FACTOR.name())) {

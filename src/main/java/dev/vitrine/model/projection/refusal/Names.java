@@ -17,7 +17,7 @@ final class Names {
 
     /// Truncates a long name, and replaces control characters, which a terminal would interpret,
     /// with `?`.
-    static String shown(String name) {
+    static String sanitized(String name) {
         StringBuilder shown = new StringBuilder();
         name.codePoints()
                 .limit(CHARS_MAX)
@@ -28,7 +28,7 @@ final class Names {
     static Message client(String id) {
         return id.isEmpty()
                 ? Message.of("a client without a name")
-                : Message.of("client %s", shown(id));
+                : Message.of("client %s", sanitized(id));
     }
 
     /// Joins names as alternatives: `orders or bills`. A response event does not say which topic of
@@ -36,7 +36,7 @@ final class Names {
     static Message oneOf(Stream<String> names) {
         List<String> all = names.distinct().limit(ALTERNATIVES_MAX + 1).toList();
         return IntStream.range(0, all.size())
-                .mapToObj(i -> Message.plain(i < ALTERNATIVES_MAX ? shown(all.get(i)) : "…"))
+                .mapToObj(i -> Message.plain(i < ALTERNATIVES_MAX ? sanitized(all.get(i)) : "…"))
                 .reduce((first, next) -> Message.of("%s or %s", first, next))
                 .orElse(Message.plain("?"));
     }

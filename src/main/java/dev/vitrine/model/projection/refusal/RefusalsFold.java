@@ -53,11 +53,11 @@ public final class RefusalsFold implements Copyable {
 
     private final KnownCluster cluster = new KnownCluster();
     private final SequencedSet<String> ofApp = new LinkedHashSet<>();
-    private final SequencedSet<Cause> said = new LinkedHashSet<>();
+    private final SequencedSet<Cause> reportedCauses = new LinkedHashSet<>();
     private final Map<Wire, String> clientIds = new HashMap<>();
 
     /// A connection has one open request at a time.
-    private final Map<Wire, Event.RequestReceived> asked = new HashMap<>();
+    private final Map<Wire, Event.RequestReceived> openRequests = new HashMap<>();
 
     /// The responses that reported a missing topic, oldest first. They are announced if the topic
     /// does not appear in time.
@@ -118,11 +118,11 @@ public final class RefusalsFold implements Copyable {
                             e.clientId(),
                             new Denial.OfRight(
                                     e.node(),
-                                    Names.shown(AclRule.userOf(e.principal())),
+                                    Names.sanitized(AclRule.userOf(e.principal())),
                                     e.api(),
                                     e.operation(),
                                     e.resourceType(),
-                                    Names.shown(e.resourceName())),
+                                    Names.sanitized(e.resourceName())),
                             found);
             case Event.LoginFailed e ->
                     denied(
@@ -141,11 +141,11 @@ public final class RefusalsFold implements Copyable {
             }
             case Event.ClientDisconnected e -> {
                 clientIds.remove(new Wire(e.node(), e.connection()));
-                asked.remove(new Wire(e.node(), e.connection()));
+                openRequests.remove(new Wire(e.node(), e.connection()));
             }
             case Event.NodeEnded e -> {
                 clientIds.keySet().removeIf(wire -> wire.node() == e.node());
-                asked.keySet().removeIf(wire -> wire.node() == e.node());
+                openRequests.keySet().removeIf(wire -> wire.node() == e.node());
             }
             case Event.TopicCreated e -> {
                 cluster.apply(e);
@@ -164,16 +164,17 @@ public final class RefusalsFold implements Copyable {
     private void received(Event.RequestReceived request) {
         if (request.fromNode() == Event.OUTSIDE
                 && !ClientsFold.isHidden(request.clientId())
-                && asked.size() < SnapshotLimits.CONNECTIONS_MAX) {
-            asked.put(new Wire(request.node(), request.connection()), request);
+                && openRequests.size() < SnapshotLimits.CONNECTIONS_MAX) {
+            openRequests.put(new Wire(request.node(), request.connection()), request);
         }
     }
 
     private void answered(Event.ResponseSent answer, Consumer<Refusal> found) {
-        if (asked.isEmpty()) {
+        if (openRequests.isEmpty()) {
             return;
         }
-        Event.RequestReceived request = asked.remove(new Wire(answer.node(), answer.connection()));
+        Event.RequestReceived request =
+                openRequests.remove(new Wire(answer.node(), answer.connection()));
         Errors error = ERRORS.getOrDefault(answer.error(), Errors.NONE);
         if (request == null
                 || request.correlationId() != answer.correlationId()
@@ -221,7 +222,7 @@ public final class RefusalsFold implements Copyable {
     /// because the client is merely slow.
     private void throttled(Event.ClientThrottled e, Consumer<Refusal> found) {
         if (!ofApp.contains(e.clientId())
-                && remember(said, new Cause(e.clientId(), e.key(), e.entity().text()))) {
+                && remember(reportedCauses, new Cause(e.clientId(), e.key(), e.entity().text()))) {
             Message text =
                     Message.of(
                             "broker %s throttles %s: it exceeds %s",
@@ -232,7 +233,7 @@ public final class RefusalsFold implements Copyable {
 
     private void awaitCreation(Event.ResponseSent answer, String topic) {
         Cause cause = new Cause(answer.clientId(), answer.error(), topic);
-        if (!said.contains(cause) && missing.size() < REMEMBERED_MAX) {
+        if (!reportedCauses.contains(cause) && missing.size() < REMEMBERED_MAX) {
             missing.putIfAbsent(cause, answer);
         }
     }
@@ -243,12 +244,12 @@ public final class RefusalsFold implements Copyable {
             long atMs,
             Message why,
             Consumer<Refusal> found) {
-        if (!ofApp.contains(cause.client()) && remember(said, cause)) {
+        if (!ofApp.contains(cause.client()) && remember(reportedCauses, cause)) {
             Message text =
                     Message.of(
                             answer.bytes() == 0
                                     ? "broker %s closed a connection of %s (acks=0) after %s: %s"
-                                    : UnknownOutcome.follows(answer.error())
+                                    : UnknownOutcome.isUnknownAfter(answer.error())
                                             ? "broker %s answered %s with %s, so the outcome is"
                                                     + " unknown: %s"
                                             : "broker %s refused %s with %s: %s",
@@ -265,7 +266,7 @@ public final class RefusalsFold implements Copyable {
             Event event, long connection, String client, Denial denial, Consumer<Refusal> found) {
         Message why = denial.message();
         if (!ofApp.contains(client)
-                && remember(said, new Cause(client, why.template(), why.toString()))) {
+                && remember(reportedCauses, new Cause(client, why.template(), why.toString()))) {
             Message text =
                     Message.of("broker %s refused %s: %s", event.node(), Names.client(client), why);
             found.accept(new Refusal(event.atMs(), event.node(), connection, client, text));
@@ -277,7 +278,7 @@ public final class RefusalsFold implements Copyable {
         Message why = ClosingText.of(event.why());
         keep(event, client, "", why, null);
         String about = event.why() instanceof Reason.VersionNotServed old ? old.api() : "";
-        if (remember(said, new Cause(client, why.template(), about))) {
+        if (remember(reportedCauses, new Cause(client, why.template(), about))) {
             Message text =
                     Message.of(
                             "broker %s closed a connection of %s: %s",

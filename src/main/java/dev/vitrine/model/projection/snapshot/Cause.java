@@ -70,7 +70,7 @@ public record Cause(
     }
 
     /// A copy with another text for the time after the cause has ended.
-    public Cause later(Message past) {
+    public Cause withPastText(Message past) {
         return new Cause(
                 kind,
                 new FaultCause(text(), past, words.repair()),

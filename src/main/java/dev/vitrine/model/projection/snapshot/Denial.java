@@ -46,7 +46,7 @@ public sealed interface Denial {
         public Message message() {
             Message lacks =
                     Message.of("user %s lacks the right %s on %s", user, right(), resource());
-            if (!isOnlyTheFirstCheck()) {
+            if (!isPreparatoryDescribe()) {
                 return lacks;
             }
             return switch (resourceType) {
@@ -69,7 +69,7 @@ public sealed interface Denial {
         /// Whether only a preparatory Describe check failed. With that right alone, a producer or
         /// consumer would fail at a later request. A read-only tool sends the same requests, and
         /// needs no further right.
-        private boolean isOnlyTheFirstCheck() {
+        private boolean isPreparatoryDescribe() {
             return operation.equals("DESCRIBE") && BEFORE_WORK.contains(api);
         }
 

@@ -89,7 +89,7 @@ public record FrameTraffic(
         }
 
         /// Whether it waits in the same queue: on the same connection, in the same direction.
-        private boolean isWith(Held other) {
+        private boolean isInSameQueue(Held other) {
             return node == other.node
                     && connection == other.connection
                     && from == other.from
@@ -136,7 +136,7 @@ public record FrameTraffic(
     /// a connection keep their order.
     public @Nullable Held first(Held of) {
         for (Held each : waiting) {
-            if (each.frame() < of.frame() && each.isWith(of)) {
+            if (each.frame() < of.frame() && each.isInSameQueue(of)) {
                 return each;
             }
         }

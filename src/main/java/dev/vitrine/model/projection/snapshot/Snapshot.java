@@ -838,7 +838,7 @@ public record Snapshot(
             int responseBytes,
             int recordBytes,
             long atMs,
-            Outcome outcome,
+            RequestOutcome outcome,
             long endedAtMs,
             String error,
             boolean injected) {
@@ -848,22 +848,23 @@ public record Snapshot(
         }
 
         public boolean isError() {
-            return outcome == Outcome.CUT
-                    || (outcome == Outcome.ANSWERED && !error.equals(Event.ResponseSent.NO_ERROR));
+            return outcome == RequestOutcome.CUT
+                    || (outcome == RequestOutcome.ANSWERED
+                            && !error.equals(Event.ResponseSent.NO_ERROR));
         }
 
         /// Whether a broker has answered a Produce request with an error. `CONCURRENT_TRANSACTIONS`
         /// counts only if it was injected, because it just means that the previous transaction is
         /// still ending.
         public boolean failsRecords() {
-            return outcome == Outcome.ANSWERED
+            return outcome == RequestOutcome.ANSWERED
                     && isError()
                     && RequestApi.of(api) == RequestApi.PRODUCE
                     && (injected || !error.equals("CONCURRENT_TRANSACTIONS"));
         }
     }
 
-    public enum Outcome {
+    public enum RequestOutcome {
         WAITING,
         ANSWERED,
         /// Done, and no answer was due: Produce with acks=0.
@@ -1014,7 +1015,7 @@ public record Snapshot(
     }
 
     /// The partitions that a running client fetches without being a member of a group.
-    public List<TopicPartition> chosenBy(String client) {
+    public List<TopicPartition> manuallyAssignedPartitions(String client) {
         ClientActivity its = usage().clients().get(client);
         return its == null || !its.choosesPartitions()
                 ? List.of()

@@ -26,7 +26,7 @@ public final class UnknownOutcome {
     /// Whether the outcome of a request is unknown after this error.
     ///
     /// @param error Kafka's name of the error
-    public static boolean follows(String error) {
+    public static boolean isUnknownAfter(String error) {
         return ERRORS.contains(error);
     }
 

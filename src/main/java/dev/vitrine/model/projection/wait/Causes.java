@@ -190,7 +190,7 @@ public final class Causes {
         Subject about = new Subject.OfClient(name);
         if (client == null || !client.inApp() || client.isHere()) {
             return Cause.of(Kind.CLIENT_GONE, Message.of("%s is gone", name), "", sinceMs, about)
-                    .later(Message.of("%s was gone", name));
+                    .withPastText(Message.of("%s was gone", name));
         }
         boolean hasCrashed = client.run().hasCrashed();
         boolean hasFailed = !client.exception().isEmpty();
@@ -204,7 +204,7 @@ public final class Causes {
                         "",
                         sinceMs,
                         about)
-                .later(
+                .withPastText(
                         Message.of(
                                 hasCrashed
                                         ? "%s had crashed"

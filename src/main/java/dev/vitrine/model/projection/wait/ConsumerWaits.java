@@ -38,7 +38,7 @@ public record ConsumerWaits(
         String name = consumer.name();
         List<Wait> reasons = new ArrayList<>(paused(consumer));
         reasons.addAll(ClientTopics.missing(snapshot, nodes, consumer));
-        reasons.addAll(atBrokers(name));
+        reasons.addAll(injectedErrorsAndQuota(name));
         ClientActivity activity = snapshot.usage().clients().get(name);
         if (consumer.group().isEmpty() || (activity != null && activity.choosesPartitions())) {
             reasons.addAll(reading(withoutGroup(consumer), null));
@@ -99,7 +99,7 @@ public record ConsumerWaits(
             ClientView client = snapshot.client(member.clientId());
             if (client != null) {
                 reasons.addAll(paused(client));
-                reasons.addAll(atBrokers(client.name()));
+                reasons.addAll(injectedErrorsAndQuota(client.name()));
                 reasons.addAll(DeniedWaits.of(snapshot, client.name()));
             }
             GroupWaits.owned(group, member).forEach(id -> readers.put(id, member.clientId()));
@@ -111,7 +111,7 @@ public record ConsumerWaits(
     }
 
     /// The injected errors and the quota that hold up a consumer.
-    private List<Wait> atBrokers(String consumer) {
+    private List<Wait> injectedErrorsAndQuota(String consumer) {
         List<Wait> reasons = new ArrayList<>(nodes.failing(consumer));
         reasons.addAll(new ThrottleWaits(snapshot).of(consumer, QuotaKey.CONSUMER_BYTE_RATE));
         return reasons;
@@ -133,7 +133,8 @@ public record ConsumerWaits(
                 State.of(text, about, List.of())
                         .rootedIn(
                                 Cause.of(Cause.Kind.CLIENT_PAUSED, text, "", sinceMs, about)
-                                        .later(Message.of("%s was paused", consumer.name()))));
+                                        .withPastText(
+                                                Message.of("%s was paused", consumer.name()))));
     }
 
     /// Why one consumer gets no records of a partition that it reads.
@@ -141,7 +142,7 @@ public record ConsumerWaits(
         ClientView client = snapshot.client(name);
         List<Wait> reasons = new ArrayList<>(client == null ? List.of() : paused(client));
         reasons.addAll(DeniedWaits.of(snapshot, name));
-        reasons.addAll(atBrokers(name));
+        reasons.addAll(injectedErrorsAndQuota(name));
         reasons.addAll(of(name, partition, group));
         return reasons;
     }
@@ -183,7 +184,7 @@ public record ConsumerWaits(
         if (group.members().isEmpty() && clients.stream().noneMatch(ClientView::isHere)) {
             reasons.addAll(groups.ofEmpty(group));
         }
-        reasons.addAll(groups.ofUnknown(group, partition));
+        reasons.addAll(groups.ofUndiscoveredPartition(group, partition));
         return reasons;
     }
 
@@ -255,7 +256,8 @@ public record ConsumerWaits(
     /// discovered.
     private List<Wait> readingIn(GroupView group, Map<TopicPartition, String> readers) {
         List<Wait> reasons = new ArrayList<>();
-        groups.subscribed(group).forEach(each -> reasons.addAll(groups.ofUnknown(group, each)));
+        groups.subscribed(group)
+                .forEach(each -> reasons.addAll(groups.ofUndiscoveredPartition(group, each)));
         reasons.addAll(reading(readers, group));
         return reasons;
     }

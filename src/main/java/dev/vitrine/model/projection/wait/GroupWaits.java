@@ -208,7 +208,7 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                                                 limit,
                                                 lateMs,
                                                 new Subject.OfClient(name))
-                                        .later(Message.of("%s held up a rebalance", name));
+                                        .withPastText(Message.of("%s held up a rebalance", name));
         return List.of(
                 new State(
                         text,
@@ -271,7 +271,7 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
 
     /// Why a stable group has no reader for a new partition. In the classic protocol, a member must
     /// first discover the partition through a metadata request.
-    List<Wait> ofUnknown(GroupView group, PartitionView partition) {
+    List<Wait> ofUndiscoveredPartition(GroupView group, PartitionView partition) {
         long addedAtMs = partition.age().createdAtMs();
         if (group.protocol() != GroupProtocol.CLASSIC
                 || group.state() != GroupState.STABLE
@@ -296,7 +296,7 @@ public record GroupWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits part
                                         partition.id().topic()),
                                 age,
                                 addedAtMs)
-                        .later(
+                        .withPastText(
                                 Message.of(
                                         "no member had heard of the new partitions of %s",
                                         partition.id().topic()));

@@ -99,7 +99,6 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
         return leader.isEmpty() ? ofReplicas(partition) : leader;
     }
 
-
     /// Why no broker answers for the partition.
     public List<State> ofLeader(PartitionView partition) {
         if (partition.isOffline()) {
@@ -176,7 +175,6 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
                         UNCLEAN,
                         List.of());
     }
-
 
     /// Why the high watermark of a partition with a working leader cannot move.
     public List<State> ofReplicas(PartitionView partition) {
@@ -268,7 +266,6 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
         }
         return causes.stream().distinct().toList();
     }
-
 
     /// The partition whose leader coordinates a group or a transactional id; null before its
     /// internal topic is there.
@@ -368,6 +365,7 @@ public record PartitionWaits(Snapshot snapshot, NodeWaits nodes) {
                                         timeout,
                                         transaction.steps().getLast().atMs(),
                                         holders)
-                                .later(Message.of("the transaction of %s was still open", id)));
+                                .withPastText(
+                                        Message.of("the transaction of %s was still open", id)));
     }
 }

@@ -106,7 +106,7 @@ public final class CardRows {
         List<PartitionView> rows = scene.rowsOn(node.id());
         int shown = geometry.shown(rows.size());
         List<PartitionView> ordered =
-                shown < rows.size() ? PartitionHealth.first(scene, node) : rows;
+                shown < rows.size() ? PartitionHealth.unhealthyFirst(scene, node) : rows;
         orderedOn.put(node.id(), ordered);
         for (int row = 0; row < shown; row++) {
             TopicPartition id = ordered.get(row).id();

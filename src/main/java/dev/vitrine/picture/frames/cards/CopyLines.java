@@ -139,7 +139,7 @@ public final class CopyLines {
 
     /// The route of a copy past the cards between leader and follower: along the arrow, or around a
     /// broker that is down. Null if the copy moves in a straight line.
-    public static @Nullable Route pastOthers(
+    public static @Nullable Route routeAroundCards(
             StageScene scene, StageGeometry geometry, int leader, int follower) {
         List<Integer> order = scene.brokers().stream().map(NodeView::id).toList();
         List<Box> cards = geometry.cards();

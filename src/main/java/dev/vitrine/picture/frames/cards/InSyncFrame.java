@@ -156,14 +156,14 @@ public final class InSyncFrame {
                         .filter(node -> brokers.card(node) != null)
                         .sorted()
                         .toList();
-        if (!members.isEmpty() && areAlone(members)) {
+        if (!members.isEmpty() && encloseNoOtherCard(members)) {
             return List.of(members);
         }
         List<List<Integer>> groups = new ArrayList<>();
         for (int node : members) {
             List<Integer> joined = new ArrayList<>(groups.isEmpty() ? List.of() : groups.getLast());
             joined.add(node);
-            if (!groups.isEmpty() && areAlone(joined)) {
+            if (!groups.isEmpty() && encloseNoOtherCard(joined)) {
                 groups.set(groups.size() - 1, joined);
             } else {
                 groups.add(List.of(node));
@@ -172,7 +172,7 @@ public final class InSyncFrame {
         return groups;
     }
 
-    private boolean areAlone(List<Integer> nodes) {
+    private boolean encloseNoOtherCard(List<Integer> nodes) {
         return geometry.cards().stream().filter(around(nodes)::overlaps).count() == nodes.size();
     }
 

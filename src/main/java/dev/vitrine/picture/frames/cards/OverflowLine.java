@@ -37,7 +37,7 @@ final class OverflowLine {
                                 PartitionHealth.of(scene, node, each) == PartitionHealth.NONE)
                         .count();
         long troubled = rest.size() - healthy;
-        String words = PartitionHealth.rest(troubled, healthy);
+        String words = PartitionHealth.overflowText(troubled, healthy);
         double room = card.width() - 2 * padding;
         String written = words;
         if (drawing.width(words, TextStyle.SMALL) > room) {

@@ -46,8 +46,8 @@ record RoleWord(
         Term term = partition.leader() == node.id() ? Term.LEADER : Term.FOLLOWER;
         // Only the header of a card has space for a text longer than one word.
         boolean isMistaken = scene.isNamedInHeader() && rule.replication().thinksItLeads(node.id());
-        Note word = rule.news(node).filter(_ -> isMistaken).orElseGet(() -> rule.role(node));
-        String text = rule.hasWord(node) ? word.forms().getFirst() : "";
+        Note word = rule.notableRole(node).filter(_ -> isMistaken).orElseGet(() -> rule.role(node));
+        String text = rule.hasLabel(node) ? word.forms().getFirst() : "";
         Paint accent = Paint.of(Colour.ACCENT);
         Paint card = Paint.of(Colour.CARD_BORDER);
         Shape.Dash solid = Shape.Dash.SOLID;

@@ -122,7 +122,7 @@ record GroupColumn(
                         stopped(change),
                         say("%s of %s stopped", change.stopped(), change.partitions())));
         if (handover.isWait(WAIT)) {
-            meanwhile(first, change, handover, lanes.busy(WAIT));
+            writeStateDuringWait(first, change, handover, lanes.busy(WAIT));
             newcomer(second, change, handover);
         } else {
             gaveUp(first, change, handover);
@@ -342,7 +342,7 @@ record GroupColumn(
     }
 
     /// Writes whether a remaining member other than `busy` could read while the group waited.
-    private void meanwhile(Box line, LastChange change, Handover handover, String busy) {
+    private void writeStateDuringWait(Box line, LastChange change, Handover handover, String busy) {
         staying(change, handover).stream()
                 .filter(member -> !member.equals(busy))
                 .findFirst()
@@ -367,8 +367,8 @@ record GroupColumn(
             boolean reads = !handover.of(member.memberId(), WAIT).isEmpty();
             String words =
                     reads
-                            ? say("%s (new) began at once", scene.nameOf(change.who()))
-                            : say("%s (new) had to wait", scene.nameOf(change.who()));
+                            ? say("%s (new) began at once", scene.nameOf(change.clientName()))
+                            : say("%s (new) had to wait", scene.nameOf(change.clientName()));
             write(
                     line,
                     Sign.NEW_MEMBER,

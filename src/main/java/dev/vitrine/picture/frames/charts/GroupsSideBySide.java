@@ -158,7 +158,7 @@ public final class GroupsSideBySide {
         Pulsing.draw(drawing, elements, input, scene.pulsingEndMs());
         Reference lit = scene.options().lit();
         if (lit != null) {
-            ReferencedElements.of(lit, elements).light(drawing);
+            ReferencedElements.of(lit, elements).drawRings(drawing);
         }
         DrawingBuilder rings = new DrawingBuilder(measure);
         Rings.draw(rings, elements, input.pointedOut());

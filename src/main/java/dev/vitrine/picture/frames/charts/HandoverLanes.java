@@ -120,7 +120,7 @@ record HandoverLanes(
             return List.of(change.group().state().isRebalancing() ? say("now") : say("after"));
         }
         if (phase == 1) {
-            String who = scene.nameOf(change.who());
+            String who = scene.nameOf(change.clientName());
             return change.joined()
                     ? List.of(say("%s joins", who), "+ " + who)
                     : List.of(say("%s leaves", who), "− " + who);

@@ -139,7 +139,7 @@ record LastChange(
     }
 
     /// The client name of the member that joined or left; empty if there is none.
-    String who() {
+    String clientName() {
         return member == null ? "" : clientOf(member.memberId());
     }
 

@@ -146,7 +146,7 @@ public final class StreamsPicture {
         Pulsing.draw(drawing, elements, input, scene.pulsingEndMs());
         Reference lit = scene.options().lit();
         if (lit != null) {
-            ReferencedElements.of(lit, elements).light(drawing);
+            ReferencedElements.of(lit, elements).drawRings(drawing);
         }
         return drawing.drawing(input.width(), whole);
     }

@@ -378,7 +378,7 @@ public record ClientSummary(
         if (!client.inApp()) {
             int requests = client.links().stream().mapToInt(Link::requestsPerSecond).sum();
             String rate = say("%s req/s", requests);
-            return List.of(does(client) + " · " + rate, rate);
+            return List.of(activityLabel(client) + " · " + rate, rate);
         }
         List<String> words = new ArrayList<>();
         client.settings().forEach((key, value) -> words.add(setting(key, value)));
@@ -391,7 +391,7 @@ public record ClientSummary(
         return lines;
     }
 
-    private static String does(ClientView client) {
+    private static String activityLabel(ClientView client) {
         if (client.produces()) {
             return say(client.consumes() ? "writes, reads" : "writes");
         }

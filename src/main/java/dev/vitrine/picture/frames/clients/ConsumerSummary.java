@@ -149,7 +149,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         if (consumer.member() == null) {
             // A former member's partitions matter only while the group has other members.
             boolean tells = hasNames && !options.showsInternals() && !group.members().isEmpty();
-            List<TopicPartition> had = tells ? membership.had() : List.of();
+            List<TopicPartition> had = tells ? membership.lastOwned() : List.of();
             return had.isEmpty() ? List.of() : named(drawing, english("had %s"), had, width);
         }
         List<TopicPartition> shown =

@@ -43,7 +43,10 @@ record FailureNote(NoteOnCard note, StageClient consumer) {
         String reason = REASONS.get(note.client().exception());
         if (reason != null) {
             return hasRoom || note.isReferenced(Sign.FAILURE)
-                    ? note.of(Sign.FAILURE, Colour.DANGER_TEXT, inTurn().orElse(say(reason)))
+                    ? note.of(
+                            Sign.FAILURE,
+                            Colour.DANGER_TEXT,
+                            groupFailureReason().orElse(say(reason)))
                     : List.of();
         }
         ShownConsumer shown = new ShownConsumer(note.client().settings());
@@ -54,7 +57,7 @@ record FailureNote(NoteOnCard note, StageClient consumer) {
 
     /// The reason with the partition's name, if all consumers of the group failed to process a
     /// record and only one partition has a lag; otherwise empty.
-    private Optional<String> inTurn() {
+    private Optional<String> groupFailureReason() {
         GroupView group = consumer.group();
         if (group == null || group.lags().size() < 2) {
             return Optional.empty();

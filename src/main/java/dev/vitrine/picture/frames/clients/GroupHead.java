@@ -95,8 +95,9 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
             } else if (hasLine && detail != ClientDetail.BARE) {
                 lines.add(
                         scene.refersTo(Sign.LAG)
-                                ? CardPart.Line.of(explained(), TextStyle.TITLE, colour)
-                                : CardPart.Line.of(explained(), TextStyle.BODY, Colour.MUTED));
+                                ? CardPart.Line.of(generationAndLag(), TextStyle.TITLE, colour)
+                                : CardPart.Line.of(
+                                        generationAndLag(), TextStyle.BODY, Colour.MUTED));
             }
             return lines;
         }
@@ -205,11 +206,11 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
     String tip() {
         return group != null && options().showsInternals()
                 ? Tooltips.of(group)
-                : (title() + "\n" + explained()).strip();
+                : (title() + "\n" + generationAndLag()).strip();
     }
 
     /// The group's generation and lag, as far as their terms are explained.
-    private String explained() {
+    private String generationAndLag() {
         List<String> words = new ArrayList<>();
         if (group != null
                 && !group.isShared()

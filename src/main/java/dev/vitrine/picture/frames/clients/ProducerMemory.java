@@ -96,7 +96,7 @@ record ProducerMemory(
             return lines;
         }
         List<CardPart> lines = strong(say("keeps nothing"));
-        List<SentRecord> missing = producer.asksForNoAnswer() ? afterTheLog() : List.of();
+        List<SentRecord> missing = producer.asksForNoAnswer() ? recordsMissingFromLog() : List.of();
         if (!missing.isEmpty()) {
             lines.addAll(plain(say("sent, but not in the log:")));
             String names = String.join(", ", missing.stream().map(RecordText::onCell).toList());
@@ -107,7 +107,7 @@ record ProducerMemory(
 
     /// The records that the producer sent after the last record in the log. Empty unless the topic
     /// has one partition and that last record is from this producer.
-    private List<SentRecord> afterTheLog() {
+    private List<SentRecord> recordsMissingFromLog() {
         TopicView topic = scene.snapshot().topic(producer.topic());
         if (topic == null || topic.partitions().size() != 1) {
             return List.of();

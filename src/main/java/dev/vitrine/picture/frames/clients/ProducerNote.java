@@ -73,7 +73,7 @@ record ProducerNote(
                                         && (scene.shows(Sign.NOTE)
                                                 || scene.chapterRefersTo(Sign.METADATA)))
                                 || (hasOne && hasRoom))) {
-                    return belief(leader, hasOne, isOutdated);
+                    return believedLeaderNote(leader, hasOne, isOutdated);
                 }
             }
         }
@@ -82,7 +82,7 @@ record ProducerNote(
                 : List.of();
     }
 
-    private List<CardPart> belief(
+    private List<CardPart> believedLeaderNote(
             ClientMetadata.Leader leader, boolean hasOne, boolean isOutdated) {
         String words =
                 hasOne

@@ -52,14 +52,14 @@ record ProducerSummary(
                     && detail == ClientDetail.FULL
                     && !hasNameTag()) {
                 parts.addAll(
-                        isNumberingTheSubject()
+                        comparesIdempotence()
                                 ? lines(numbering(), TextStyle.STRONG, Colour.TEXT)
-                                : does(options)
+                                : behaviourLabel(options)
                                         .map(words -> lines(words, TextStyle.BODY, Colour.MUTED))
                                         .orElse(List.of()));
             }
             parts.addAll(batchSettings(detail));
-            parts.addAll(detail == ClientDetail.LOW ? List.of() : inWords(results, showsBatch));
+            parts.addAll(detail == ClientDetail.LOW ? List.of() : resultLines(results, showsBatch));
         } else if (producer.inApp()) {
             parts.addAll(batchSettings(detail));
             parts.add(inOneLine(results));
@@ -70,7 +70,7 @@ record ProducerSummary(
 
     private List<CardPart> batchSettings(ClientDetail detail) {
         BatchSigns signs = new BatchSigns(scene);
-        boolean hasRoom = detail == ClientDetail.FULL || signs.areTheSubject();
+        boolean hasRoom = detail == ClientDetail.FULL || signs.isLessonAboutBatches();
         if (!producer.inApp() || !producer.isHere() || !hasRoom || !signs.showsSettings()) {
             return List.of();
         }
@@ -99,7 +99,7 @@ record ProducerSummary(
 
     /// Whether the lesson compares idempotence: all producers have `acks=all`, and only some are
     /// idempotent.
-    private boolean isNumberingTheSubject() {
+    private boolean comparesIdempotence() {
         List<ClientView> all =
                 scene.snapshot().clients().stream()
                         .filter(each -> each.settings().containsKey("acks"))
@@ -128,7 +128,7 @@ record ProducerSummary(
                 && scene.options().explains(Term.TRANSACTION);
     }
 
-    private List<CardPart> inWords(Produced results, boolean showsBatch) {
+    private List<CardPart> resultLines(Produced results, boolean showsBatch) {
         List<CardPart> parts = new ArrayList<>();
         if (results.sent() == 0) {
             return parts;
@@ -157,7 +157,7 @@ record ProducerSummary(
         if (results.pending() <= lingering && showsBatch && rate() > 0) {
             // Reserve the line for pending records, which comes and goes with each batch.
             parts.add(new CardPart.Space(CardPart.Line.HEIGHT));
-        } else if (results.pending() > lingering + usuallyOnTheirWay()) {
+        } else if (results.pending() > lingering + usualPendingCount()) {
             String count = grouped(results.pending() - lingering);
             parts.addAll(lines(pending(count), TextStyle.STRONG, Colour.WARNING_TEXT));
         }
@@ -170,7 +170,7 @@ record ProducerSummary(
 
     /// The number of pending records that is normal at the producer's rate. A line for these
     /// records would flicker.
-    private double usuallyOnTheirWay() {
+    private double usualPendingCount() {
         return scene.isStill() ? 0 : Math.ceil(rate() * ON_THEIR_WAY_S);
     }
 
@@ -219,7 +219,7 @@ record ProducerSummary(
         return both.width(drawing) <= width
                 ? both
                 : CardPart.Line.of(
-                        hasFailed || results.pending() > usuallyOnTheirWay() ? rest : done,
+                        hasFailed || results.pending() > usualPendingCount() ? rest : done,
                         TextStyle.SMALL,
                         colour);
     }
@@ -230,7 +230,7 @@ record ProducerSummary(
 
     /// The line on the producer's acks, if the chapter is about acks or not all producers have
     /// `acks=all`. Otherwise the line on its rate.
-    private Optional<String> does(StageOptions options) {
+    private Optional<String> behaviourLabel(StageOptions options) {
         String acks = producer.settings().getOrDefault("acks", "");
         boolean isUsual =
                 scene.left().stream().allMatch(each -> "all".equals(each.settings().get("acks")));
@@ -238,7 +238,7 @@ record ProducerSummary(
                 && !acks.isEmpty()
                 && (!isUsual
                         || ((!scene.isFocused() || scene.chapterNeeds().isAboutAcks())
-                                && !new BatchSigns(scene).areTheSubject()))) {
+                                && !new BatchSigns(scene).isLessonAboutBatches()))) {
             return Optional.of(
                     say(
                             switch (acks) {

@@ -76,7 +76,8 @@ public record QuotaNotes(NoteOnCard note, StageClient client) {
                     : List.of();
         }
         List<CardPart> lines =
-                new ArrayList<>(note.words(whose(quota.entity()), TextStyle.BODY, Colour.TEXT));
+                new ArrayList<>(
+                        note.words(quotaOwnerLabel(quota.entity()), TextStyle.BODY, Colour.TEXT));
         lines.addAll(
                 note.words(
                         say("%s bytes a second", String.valueOf(quota.value())),
@@ -85,7 +86,7 @@ public record QuotaNotes(NoteOnCard note, StageClient client) {
         return note.of(Sign.QUOTA, colour, lines);
     }
 
-    private static String whose(QuotaEntity entity) {
+    private static String quotaOwnerLabel(QuotaEntity entity) {
         if (entity.parts().containsValue(QuotaEntity.DEFAULT)) {
             return say("default quota");
         }

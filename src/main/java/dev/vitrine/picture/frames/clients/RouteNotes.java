@@ -32,9 +32,6 @@ record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, d
     /// The maximum number of partitions for which a note lists the leaders.
     private static final int LEADERS_MAX = 4;
 
-    /// With more partitions, the note has no room for the addresses of their leaders.
-    private static final int ADDRESSES_MAX = 2;
-
     List<CardPart> ofProducer() {
         if (scene.shows(Sign.TOPIC_NAME, subject())) {
             return topic();
@@ -63,13 +60,12 @@ record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, d
         List<CardPart> learnt = new ArrayList<>();
         for (NodeView broker : scene.brokers()) {
             if (!addresses.unreachable(broker.id()).isEmpty()) {
-                String text = say("broker %s: wrong address", broker.id());
-                learnt.addAll(lines(text, TextStyle.STRONG, Colour.DANGER_TEXT));
-                learnt.addAll(
-                        lines(
-                                Addresses.of(broker.advertisedPort()),
-                                TextStyle.BODY,
-                                Colour.DANGER_TEXT));
+                for (String text :
+                        List.of(
+                                say("broker %s", broker.id()) + " →",
+                                Addresses.of(broker.advertisedPort()))) {
+                    learnt.addAll(lines(text, TextStyle.STRONG, Colour.DANGER_TEXT));
+                }
             }
         }
         if (learnt.isEmpty() && addresses.leaders().size() <= LEADERS_MAX) {
@@ -80,7 +76,7 @@ record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, d
                 NodeView broker = scene.snapshot().node(leader.node());
                 if (broker != null
                         && broker.advertisedPort() > 0
-                        && addresses.leaders().size() <= ADDRESSES_MAX) {
+                        && scene.refersTo(new Subject.OfNode(broker.id()))) {
                     learnt.addAll(plain(Addresses.of(broker.advertisedPort())));
                 }
             }

@@ -23,7 +23,7 @@ public final class DescriptionLayout {
     private static final double ROW_HEIGHT = 200;
 
     /// The area stops growing beyond this number of brokers, groups or rows.
-    private static final int THINGS_MAX = 24;
+    private static final int SUBJECTS_MAX = 24;
 
     /// The maximum number of layout passes. A pass requests record contents, and the next pass has
     /// them.
@@ -66,6 +66,6 @@ public final class DescriptionLayout {
     }
 
     private static double room(int things, double each) {
-        return Math.min(things, THINGS_MAX) * each;
+        return Math.min(things, SUBJECTS_MAX) * each;
     }
 }

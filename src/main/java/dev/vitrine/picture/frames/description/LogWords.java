@@ -71,7 +71,7 @@ record LogWords(LogRow row, List<Cell> cells) {
                                         && !Range.contains(told, each.offset()))
                         .map(each -> at(each, each.state().text()));
         return Stream.concat(
-                        signs.stream().map(this::withoutEmptyPlaces).map(this::withFormerRecords),
+                        signs.stream().map(this::limitedToLogEnd).map(this::withFormerRecords),
                         states)
                 .toList();
     }
@@ -90,7 +90,7 @@ record LogWords(LogRow row, List<Cell> cells) {
 
     /// Limits the active segment's offsets to the log end, because its box reaches beyond the last
     /// record.
-    private Clause withoutEmptyPlaces(Clause clause) {
+    private Clause limitedToLogEnd(Clause clause) {
         Range at = clause.offsets();
         return at == null || clause.sign() != Sign.ACTIVE_SEGMENT
                 ? clause

@@ -66,7 +66,7 @@ public record RecordMeasures(
     private static final double LARGE_PITCH_MAX = 80 + GAP;
 
     /// The maximum ratio of a cell's height to its pitch.
-    private static final double SLIMMEST = 1.1;
+    private static final double HEIGHT_TO_PITCH_MAX = 1.1;
 
     private static final double LARGE_TITLE = 28;
 
@@ -85,7 +85,7 @@ public record RecordMeasures(
     private static final double SHARE_WORDS_FIT = 54;
 
     /// The slots kept free after the last record, for labels about replicas.
-    private static final int FREE_FOR_WORDS = 3;
+    private static final int FREE_SLOTS_FOR_LABELS = 3;
 
     /// Up to this number of records the cells keep their width. Then they get narrower, record by
     /// record, so that most names still fit.
@@ -137,7 +137,9 @@ public record RecordMeasures(
                                 narrowPitch(measure, scene, width),
                                 Math.min(LARGE_PITCH_MAX, Math.floor(width / ENDLESS_PLACES)));
             }
-            highest = StageGeometry.clamp(Math.floor(pitch * SLIMMEST), CELL_MAX, LARGE_MAX);
+            highest =
+                    StageGeometry.clamp(
+                            Math.floor(pitch * HEIGHT_TO_PITCH_MAX), CELL_MAX, LARGE_MAX);
             if (title > 0 && room >= LARGE_TITLE_FROM) {
                 room -= LARGE_TITLE - title;
                 title = LARGE_TITLE;
@@ -221,7 +223,7 @@ public record RecordMeasures(
 
     /// The pitch for a short log, with free slots after it; 0 for a long log.
     private static double widePitch(StageScene scene, double width) {
-        long needed = columns(scene) + (hasCopies(scene) ? FREE_FOR_WORDS : 1);
+        long needed = columns(scene) + (hasCopies(scene) ? FREE_SLOTS_FOR_LABELS : 1);
         return PLACES.stream()
                 .filter(places -> places >= needed)
                 .findFirst()
@@ -229,7 +231,7 @@ public record RecordMeasures(
                 .orElse(0.0);
     }
 
-    private static double onPhone(StageScene scene) {
+    private static double narrowStagePitchMin(StageScene scene) {
         boolean isShared =
                 scene.groups().stream().anyMatch(GroupView::isShared)
                         || scene.chapterNeeds().consumers().stream()
@@ -244,7 +246,9 @@ public record RecordMeasures(
         double offset = measure.width(NumberFormats.grouped(last), TextStyle.MONO) + OFFSET_SPACING;
         // On a narrow stage a long log scrolls, so that its records keep their names.
         double least =
-                Math.max(scene.isNarrow() ? onPhone(scene) + GAP : PITCH_MIN, Math.ceil(offset));
+                Math.max(
+                        scene.isNarrow() ? narrowStagePitchMin(scene) + GAP : PITCH_MIN,
+                        Math.ceil(offset));
         if (most > RECORDS) {
             // Older records are left out anyway, so the others get room for their texts.
             double widest = Math.min(PITCH_MAX, Math.floor(width / CELLS_MIN));

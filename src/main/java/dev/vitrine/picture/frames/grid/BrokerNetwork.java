@@ -55,7 +55,7 @@ record BrokerNetwork(Grid grid) {
             }
         }
         brokers.forEach(this::plug);
-        if (mattersWhoVotes(sides.size() > 1)) {
+        if (showsVoters(sides.size() > 1)) {
             brokers.stream().filter(NodeView::controller).forEach(this::vote);
         } else if (grid.model().scene().details().ofStage()) {
             name(first, y);
@@ -121,7 +121,7 @@ record BrokerNetwork(Grid grid) {
 
     /// Whether to mark the voters: when the network is split, when the majority is lost, or when a
     /// broker is in trouble and only some brokers vote.
-    private boolean mattersWhoVotes(boolean isSplit) {
+    private boolean showsVoters(boolean isSplit) {
         StageScene scene = grid.model().scene();
         List<NodeView> brokers = grid.frame().brokers();
         boolean hasFault = brokers.stream().anyMatch(each -> scene.stateOf(each).isTrouble());

@@ -159,7 +159,10 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
                     scene.options().showsInternals() || !client.isHere()
                             ? membership.assigned()
                             : membership.owned();
-            own = client.member() == null ? scene.snapshot().chosenBy(client.name()) : own;
+            own =
+                    client.member() == null
+                            ? scene.snapshot().manuallyAssignedPartitions(client.name())
+                            : own;
             Member member = members().of(client);
             own.forEach(id -> owners.computeIfAbsent(id, _ -> new ArrayList<>()).add(member));
             if (own.stream().noneMatch(inView::contains)) {

@@ -339,7 +339,8 @@ public final class GridWires implements Routes {
                 // edge.
                 if (offset >= window.from() && cells.y() > row.laneIn()) {
                     drawing.add(
-                            key.part("end"), towards(placer.taken(), turn, cells.bottom(), paint));
+                            key.part("end"),
+                            wireToCells(placer.taken(), turn, cells.bottom(), paint));
                 }
             });
         });
@@ -377,7 +378,7 @@ public final class GridWires implements Routes {
 
     /// The part of a wire between its lane and the cells. It ends before the first label on its
     /// way.
-    private static Shape towards(TakenPlaces taken, Point turn, double goal, Paint paint) {
+    private static Shape wireToCells(TakenPlaces taken, Point turn, double goal, Paint paint) {
         double y = goal;
         for (Box text : taken.textsIn(Box.around(turn.x(), turn.y(), turn.x(), goal, 1))) {
             y = goal > turn.y() ? Math.min(y, text.y()) : Math.max(y, text.bottom());

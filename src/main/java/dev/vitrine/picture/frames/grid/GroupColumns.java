@@ -254,7 +254,7 @@ final class GroupColumns {
         double headEnd = card.bottom();
         List<GridRow> calm = new ArrayList<>();
         for (GridRow row : rows) {
-            unread(
+            addUnownedNote(
                     Objects.requireNonNull(assignment(group, row)),
                     row.cells(inner),
                     row.top() == first.top() ? ofHead : List.of());
@@ -309,7 +309,7 @@ final class GroupColumns {
     /// ends.
     ///
     /// @param places empty if a row above already has the note
-    private void unread(Assignment row, Box box, List<Place> places) {
+    private void addUnownedNote(Assignment row, Box box, List<Place> places) {
         Member owner = row.owner();
         boolean isUnread = owner == null || (!owner.isHere() && row.unowned().isReferenced());
         if (isUnread && !places.isEmpty()) {

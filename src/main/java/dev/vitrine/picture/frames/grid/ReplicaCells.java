@@ -220,8 +220,8 @@ final class ReplicaCells {
         Replication replication = new Replication(model.scene(), partition);
         Optional<Note> role =
                 new RoleRule(replication)
-                        .news(node)
-                        .or(() -> wordOfFirstRow(row, node))
+                        .notableRole(node)
+                        .or(() -> roleLabelOfFirstRow(row, node))
                         .filter(_ -> !model.joinsBrokers());
         List<Place> ofRole = placesOfRole(row, node, words);
         ReplicaView log = partition.log(node.id());
@@ -269,7 +269,7 @@ final class ReplicaCells {
         }
         role.filter(_ -> lines.count() == 0).ifPresent(note -> placer.add(note, ofRole));
         if (seemsEmpty || window.from() > log.logStartOffset()) {
-            fallenBehind(
+            addDeadReplicaLagNote(
                     partition,
                     log,
                     node,
@@ -287,10 +287,10 @@ final class ReplicaCells {
 
     /// The role label for a replica in the first row. It explains the unlabelled replicas while
     /// there is no legend.
-    private Optional<Note> wordOfFirstRow(GridRow row, NodeView node) {
+    private Optional<Note> roleLabelOfFirstRow(GridRow row, NodeView node) {
         RoleRule rule = new RoleRule(new Replication(model.scene(), row.partition()));
         boolean isFirst = row.top() == frame.rows().getFirst().top();
-        return isFirst && node.isUp() && !model.scene().details().ofStage() && rule.hasWord(node)
+        return isFirst && node.isUp() && !model.scene().details().ofStage() && rule.hasLabel(node)
                 ? Optional.of(rule.role(node))
                 : Optional.empty();
     }
@@ -438,7 +438,7 @@ final class ReplicaCells {
 
     /// Adds a note on how many records a dead broker's replica has and lacks. Otherwise it would
     /// seem to have only the records in view.
-    private void fallenBehind(
+    private void addDeadReplicaLagNote(
             PartitionView partition,
             ReplicaView log,
             NodeView node,

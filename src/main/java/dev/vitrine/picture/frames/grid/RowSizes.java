@@ -30,7 +30,7 @@ record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, do
 
         /// The height of a single large row. The row gets its spare line, unless only that line
         /// would make the grid scroll.
-        private double alone(double free, double good) {
+        private double singleLargeRowPitch(double free, double good) {
             double roomy = LargeRow.withSpare(sizes);
             return free < good && roomy < height / 2 ? roomy : Math.clamp(free, good, roomy);
         }
@@ -59,7 +59,7 @@ record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, do
                                             Math.max(
                                                     sizes.getFirst().height(),
                                                     pitch(count, THIN_MIN)))
-                                    : alone(pitch(count, THIN_MIN), good),
+                                    : singleLargeRowPitch(pitch(count, THIN_MIN), good),
                             sizes.getLast().height() + PADDING);
             LargeRow parts =
                     sizes.reversed().stream()

@@ -63,7 +63,7 @@ public final class RowWindows {
 
     /// The assumed length of a log that a producer with a rate fills. It decides how many digits
     /// are reserved for offsets.
-    private static final long ENDLESS = 99;
+    private static final long ASSUMED_RATE_LOG_LENGTH = 99;
 
     /// The minimum width of a log whose cells show their offsets at their left.
     private static final double TABS_FROM = 260;
@@ -116,7 +116,7 @@ public final class RowWindows {
                 cells.width() + Detail.NAMED.gap() - (hasBreaks ? OffsetWindow.BREAKS_ROOM : 0);
         double square = isSmall && scene.isNarrow() ? Detail.SQUARE.pitchMin() + 1 : SQUARE_PITCH;
         int most = Math.max(1, (int) (width / square));
-        int columns = isSmall ? most : namedColumns(width, tab(row, cells));
+        int columns = isSmall ? most : namedColumns(width, offsetTabWidth(row, cells));
         if (meant != null && meant.size() > columns) {
             columns = (int) Math.min(meant.size(), most);
         }
@@ -186,12 +186,12 @@ public final class RowWindows {
     }
 
     /// The width that the offset takes of each cell in a row without a line for offsets.
-    private double tab(GridRow row, Box cells) {
+    private double offsetTabWidth(GridRow row, Box cells) {
         long last =
                 Math.max(
                                 scene.chapterNeeds().producers().stream()
                                                 .anyMatch(plan -> plan.recordsPerSecond() > 0)
-                                        ? ENDLESS
+                                        ? ASSUMED_RATE_LOG_LENGTH
                                         : expected,
                                 row.partition().logEnd())
                         - 1;
@@ -206,7 +206,7 @@ public final class RowWindows {
 
     CellOptions options(GridRow row, Box cells, OffsetWindow window, int node) {
         CellOptions.Content content = content(row.partition(), node);
-        double tab = content == CellOptions.Content.NONE ? 0 : tab(row, cells);
+        double tab = content == CellOptions.Content.NONE ? 0 : offsetTabWidth(row, cells);
         return new CellOptions(
                 valueWidth,
                 List.copyOf(

@@ -120,7 +120,7 @@ final class ThinLogs {
                 log(node, partition, log, box, signs);
             }
         }
-        words(row, node, box);
+        addNotes(row, node, box);
     }
 
     private void log(
@@ -189,7 +189,7 @@ final class ThinLogs {
         }
     }
 
-    private void words(GridRow row, NodeView node, Box box) {
+    private void addNotes(GridRow row, NodeView node, Box box) {
         PartitionView partition = row.partition();
         Replication replication = new Replication(scene, partition);
         boolean leads = partition.leader() == node.id();
@@ -234,7 +234,7 @@ final class ThinLogs {
         }
         // The log's style shows its role, so the element needs no text.
         new RoleRule(replication)
-                .news(node)
+                .notableRole(node)
                 .ifPresent(role -> {
                     grid.above().add(role.element("", box));
                     // A replica that is being added has its own note.

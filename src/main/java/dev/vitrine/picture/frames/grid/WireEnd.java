@@ -22,7 +22,7 @@ record WireEnd(TakenPlaces taken, Point turn, Box goal, Box cells) {
     /// The route as one polyline, or as two if it must pass behind a label.
     List<List<Point>> parts() {
         if (goal.y() < turn.y()) {
-            return behindWords(goal.bottom(), turn.y());
+            return routeBehindLabels(goal.bottom(), turn.y());
         }
         for (double x = turn.x(); x <= goal.right() - STEP; x += STEP) {
             if (isOpen(x)) {
@@ -46,7 +46,7 @@ record WireEnd(TakenPlaces taken, Point turn, Box goal, Box cells) {
                 }
             }
         }
-        return behindWords(turn.y(), goal.y());
+        return routeBehindLabels(turn.y(), goal.y());
     }
 
     /// Whether the labels above the cells leave a gap at `x`.
@@ -54,7 +54,7 @@ record WireEnd(TakenPlaces taken, Point turn, Box goal, Box cells) {
         return taken.hasOnlyLines(Box.around(x, turn.y() + SPACING, x, goal.y() - SPACING, 1));
     }
 
-    private List<List<Point>> behindWords(double top, double bottom) {
+    private List<List<Point>> routeBehindLabels(double top, double bottom) {
         List<Box> texts = taken.textsIn(Box.around(turn.x(), top + 1, turn.x(), bottom - 1, 1));
         Box words = Box.union(texts);
         return texts.isEmpty()

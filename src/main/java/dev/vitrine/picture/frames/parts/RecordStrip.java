@@ -81,14 +81,14 @@ public record RecordStrip(List<String> texts, List<Double> widths) {
             int hue,
             boolean isStored) {
         return isStored
-                ? each(left, centreY, (box, text) -> cell(drawing, palette, box, text, hue))
+                ? drawEachCell(left, centreY, (box, text) -> cell(drawing, palette, box, text, hue))
                 : drawOutlines(drawing, left, centreY, Colour.hue(hue), Colour.hueText(hue));
     }
 
     public Box drawOutlines(
             DrawingBuilder drawing, double left, double centreY, Colour edge, Colour letters) {
         Paint on = Paint.of(Colour.CARD);
-        return each(
+        return drawEachCell(
                 left,
                 centreY,
                 (box, text) -> {
@@ -100,7 +100,7 @@ public record RecordStrip(List<String> texts, List<Double> widths) {
     }
 
     /// @return the box of all cells
-    private Box each(double left, double centreY, BiConsumer<Box, String> draw) {
+    private Box drawEachCell(double left, double centreY, BiConsumer<Box, String> draw) {
         Box all = box(left, centreY);
         double x = all.x();
         for (int i = 0; i < texts.size(); i++) {

@@ -111,7 +111,7 @@ public record StageLogs(
             aroundSmallCells(drawn, labels);
         }
         if (view.isLeftBehind) {
-            behind(labels, drawn, partition);
+            drawLagLabel(labels, drawn, partition);
         }
         boolean lacksLeader =
                 window.detail() == Detail.SQUARE
@@ -438,7 +438,7 @@ public record StageLogs(
         labels.dropped();
     }
 
-    private void behind(LogLabels labels, LogDrawing drawn, PartitionView partition) {
+    private void drawLagLabel(LogLabels labels, LogDrawing drawn, PartitionView partition) {
         ReplicaView log = drawn.row().log();
         // Compare with the partition's log end, not with the longest log. That may belong to a
         // replaced leader, and no replica has to catch up with it.

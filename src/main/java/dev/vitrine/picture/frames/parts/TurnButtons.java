@@ -49,7 +49,7 @@ public final class TurnButtons {
         Map<Integer, String> texts = new LinkedHashMap<>();
         double width = -GAP;
         for (int i = 0; i < turn.size(); i++) {
-            if (isHere(turn.get(i), scene, own)) {
+            if (needsOwnButton(turn.get(i), scene, own)) {
                 String text = turn.get(i).button(scene.options().names());
                 texts.put(i, text);
                 width += width(drawing, text) + GAP;
@@ -73,7 +73,8 @@ public final class TurnButtons {
     }
 
     public static boolean areDrawn(StageScene scene, OnCards own) {
-        return scene.options().turn().stream().anyMatch(action -> isHere(action, scene, own))
+        return scene.options().turn().stream()
+                        .anyMatch(action -> needsOwnButton(action, scene, own))
                 || !ofConsumers(scene, own).isEmpty();
     }
 
@@ -87,7 +88,7 @@ public final class TurnButtons {
 
     /// Whether the action needs a button here, because no card of a broker or client has one for
     /// it.
-    private static boolean isHere(Action action, StageScene scene, OnCards own) {
+    private static boolean needsOwnButton(Action action, StageScene scene, OnCards own) {
         return switch (action) {
             case Action.OfClient _, Action.OfProgram _, Action.Settle _ -> false;
             case Action.OfTable _ -> true;

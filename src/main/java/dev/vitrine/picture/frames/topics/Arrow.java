@@ -35,7 +35,7 @@ record Arrow(Program program, TopicCard topic, boolean writes, double topicY) {
             Sheet sheet, double topicX, double programX, double programY, boolean hasWord) {
         DrawingBuilder drawing = sheet.drawing();
         Paint paint = Paint.of(topic.colour());
-        double width = sheet.isLit(program::has) ? WIDTH + 1 : WIDTH;
+        double width = sheet.isHighlighted(program::has) ? WIDTH + 1 : WIDTH;
         double fromX = writes ? programX : topicX;
         double fromY = writes ? programY : topicY;
         double toY = writes ? topicY : programY;

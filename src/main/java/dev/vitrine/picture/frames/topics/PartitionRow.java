@@ -52,7 +52,7 @@ final class PartitionRow {
     private static final double OFFSETS = 16;
 
     /// The height of the line for notes, plus space for a frame around the cells below that line.
-    private static final double WORDS = DrawingBuilder.PILL_HEIGHT + 3;
+    private static final double NOTE_LINE_HEIGHT = DrawingBuilder.PILL_HEIGHT + 3;
 
     private static final double GROUP_LINE = MarkNames.LINE;
     private static final double BELOW = 5;
@@ -116,7 +116,7 @@ final class PartitionRow {
 
     /// The height of the line for notes above the cells; 0 if there is none.
     double wordsHeight(Density density) {
-        return !sheet.isLesson() || !density.hasLineForWords() ? 0 : WORDS;
+        return !sheet.isLesson() || !density.hasLineForWords() ? 0 : NOTE_LINE_HEIGHT;
     }
 
     private Subject replica() {
@@ -331,7 +331,7 @@ final class PartitionRow {
             Words words, String sign, long offset, LogTrack track, MarkNames names) {
         OffsetWindow window = track.window();
         boolean hasPlace = !sign.isEmpty() && window.showsEdge(offset);
-        double x = hasPlace ? place(offset, track) : track.box().x();
+        double x = hasPlace ? markX(offset, track) : track.box().x();
         String text = sheet.drawing().fit(words.text, track.box().width(), TextStyle.NAME);
         Box box =
                 hasPlace
@@ -355,7 +355,7 @@ final class PartitionRow {
 
     /// The x that a mark points at: the middle of the record's cell, or for the log end a point
     /// just after the last record.
-    private double place(long offset, LogTrack track) {
+    private double markX(long offset, LogTrack track) {
         Box cell = track.cell(offset);
         return offset < count() ? cell.centreX() : cell.x() + AFTER_END;
     }

@@ -192,7 +192,7 @@ final class ProgramCard {
     }
 
     private void drawCard(Box box) {
-        sheet.card(box, isOwn() || sheet.isLit(program::has), program.isHere());
+        sheet.card(box, isOwn() || sheet.isHighlighted(program::has), program.isHere());
         double x = box.x() + PADDING;
         double y = box.y() + PADDING;
         double iconY = y + height(new Line("", TextStyle.TITLE, Colour.TEXT, 1)) / 2;

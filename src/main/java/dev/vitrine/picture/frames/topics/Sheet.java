@@ -45,7 +45,7 @@ record Sheet(
     }
 
     /// Whether a matching subject is selected or pointed at.
-    boolean isLit(Predicate<Subject> isMeant) {
+    boolean isHighlighted(Predicate<Subject> isMeant) {
         Subject selection = input.selection();
         return (selection != null && isMeant.test(selection))
                 || input.pointedOut().stream().anyMatch(isMeant);

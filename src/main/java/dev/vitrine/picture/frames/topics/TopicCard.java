@@ -97,7 +97,7 @@ final class TopicCard {
         DrawingBuilder drawing = sheet.drawing();
         Subject subject = new Subject.OfTopic(name());
         boolean isLit =
-                sheet.isLit(
+                sheet.isHighlighted(
                         it -> it.equals(subject) || (rows.size() == 1 && rows.getFirst().has(it)));
         sheet.card(box, isLit, true);
         String tip = kind == TopicKind.PLAIN ? name() : name() + "\n" + kind.explanation();
@@ -193,7 +193,7 @@ final class TopicCard {
 
     /// Draws the number of a partition before its log.
     private void number(PartitionRow row, Box box) {
-        boolean isLit = sheet.isLit(row::has);
+        boolean isLit = sheet.isHighlighted(row::has);
         Paint ground = isLit ? Paint.of(Colour.ACCENT) : Sheet.CARD;
         if (isLit) {
             sheet.drawing().add(new Shape.Plate(box, 5, ground, null, 0, Shape.Dash.SOLID));

@@ -66,7 +66,7 @@ public final class ExchangeLanes {
         lanes.sort(
                 Comparator.comparingDouble(Placed::y)
                         .thenComparing(each -> !each.lane.exchange().kind().isBroken()));
-        return apart(lanes, bottom);
+        return resolveOverlaps(lanes, bottom);
     }
 
     /// The y at which the wire reaches the broker's card.
@@ -82,7 +82,7 @@ public final class ExchangeLanes {
                 .sum();
     }
 
-    private static List<Placed> apart(List<Placed> lanes, double bottom) {
+    private static List<Placed> resolveOverlaps(List<Placed> lanes, double bottom) {
         double free = 0;
         for (int i = 0; i < lanes.size(); i++) {
             ExchangeLane lane = lanes.get(i).lane;

@@ -235,7 +235,7 @@ public record HeldFrames(
         private final TakenPlaces taken;
 
         /// Frames that get no ring on a wire, by the broker at which they wait.
-        private final Map<Integer, List<Held>> without = new TreeMap<>();
+        private final Map<Integer, List<Held>> framesWithoutRing = new TreeMap<>();
 
         /// Labels are drawn last, so that they avoid all rings and lines.
         private final List<Runnable> labels = new ArrayList<>();
@@ -270,13 +270,13 @@ public record HeldFrames(
                     queue(path, ends, frames);
                 }
             });
-            without.forEach(this::atCard);
+            framesWithoutRing.forEach(this::atCard);
             swallowed.forEach(this::swallowed);
             labels.forEach(Runnable::run);
         }
 
         private void leaveAtCard(Held frame) {
-            without.computeIfAbsent(frame.node(), _ -> new ArrayList<>()).add(frame);
+            framesWithoutRing.computeIfAbsent(frame.node(), _ -> new ArrayList<>()).add(frame);
         }
 
         /// A dropped frame is shown for a moment, so that the user sees why the request failed.
@@ -326,7 +326,6 @@ public record HeldFrames(
             Box box = around(at, RADIUS + 2);
             return taken.hasOnlyLines(box) && isInGap(box);
         }
-
 
         private void queue(LinkPath path, Ends ends, List<Held> frames) {
             List<Held> ordered = new ArrayList<>(frames);
@@ -419,7 +418,7 @@ public record HeldFrames(
                 drawing.add(new Shape.Line(x, y - 4.5, x, y, PEN, colour));
                 drawing.add(new Shape.Line(x, y, x + 3.2, y + 1.8, PEN, colour));
             }
-            point(at, ahead, colour);
+            drawArrowhead(at, ahead, colour);
             Box box = around(at, RADIUS + 2);
             taken.reserve(box);
             drawing.add(
@@ -434,7 +433,7 @@ public record HeldFrames(
         }
 
         /// Draws an arrowhead before the ring at `at`, pointing towards `ahead`.
-        private void point(Point at, Point ahead, Paint colour) {
+        private void drawArrowhead(Point at, Point ahead, Paint colour) {
             double length = Math.hypot(ahead.x() - at.x(), ahead.y() - at.y());
             if (length < 1e-6) {
                 return;

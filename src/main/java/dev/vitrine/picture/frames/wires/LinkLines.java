@@ -172,7 +172,7 @@ public final class LinkLines implements Routes {
                     || node == null
                     || box == null
                     || hasLane
-                    || (use.writes() && givesWay(use.client()))
+                    || (use.writes() && hidesWiresOf(use.client()))
                     || Exchange.isDenied(scene, use.client(), use.id().topic())) {
                 continue;
             }
@@ -225,7 +225,7 @@ public final class LinkLines implements Routes {
 
     /// Whether to hide a producer's wires: the producer has no part in the step, and its wires
     /// would cross the lanes of the others.
-    private boolean givesWay(String producer) {
+    private boolean hidesWiresOf(String producer) {
         StepNeeds needs = scene.needs();
         ClientView view = scene.snapshot().client(producer);
         return needs != null
@@ -517,7 +517,7 @@ public final class LinkLines implements Routes {
 
     @Override
     public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
-        return CopyLines.pastOthers(scene, geometry, leader, follower);
+        return CopyLines.routeAroundCards(scene, geometry, leader, follower);
     }
 
     /// The wire between a client and a broker, from left to right; null if one of them is not on

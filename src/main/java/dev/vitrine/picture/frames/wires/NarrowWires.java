@@ -35,7 +35,7 @@ public record NarrowWires(
 
     public void draw(DrawingBuilder drawing) {
         for (PartitionUse use : PartitionUse.of(scene)) {
-            List<Point> way = way(use.client(), use.node(), use.writes(), use.id());
+            List<Point> way = routePoints(use.client(), use.node(), use.writes(), use.id());
             boolean isOpen =
                     scene.isUp(use.node())
                             && !Exchange.isDenied(scene, use.client(), use.id().topic());
@@ -58,7 +58,7 @@ public record NarrowWires(
     }
 
     /// The corner points of a wire. Empty if one of its ends is not on the stage.
-    private List<Point> way(String client, int node, boolean writes, TopicPartition id) {
+    private List<Point> routePoints(String client, int node, boolean writes, TopicPartition id) {
         Box card = brokers.card(node);
         Box own = writes ? places.left(client) : places.reader(client);
         if (card == null || own == null || !scene.isShown(id.topic())) {
@@ -87,13 +87,13 @@ public record NarrowWires(
 
     @Override
     public @Nullable Route ofRecords(String client, int node, boolean writes, TopicPartition id) {
-        List<Point> way = way(client, node, writes, id);
+        List<Point> way = routePoints(client, node, writes, id);
         return way.isEmpty() ? null : Route.through(way);
     }
 
     @Override
     public @Nullable Route ofCopies(int leader, int follower, TopicPartition id) {
-        return CopyLines.pastOthers(scene, geometry, leader, follower);
+        return CopyLines.routeAroundCards(scene, geometry, leader, follower);
     }
 
     @Override

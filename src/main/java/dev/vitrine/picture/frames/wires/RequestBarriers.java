@@ -159,7 +159,7 @@ public record RequestBarriers(
         return FROM_CLIENT.stream()
                 .map(share -> bars(barrier, share))
                 .filter(bars -> bars.stream().noneMatch(bar -> touches(bar, others)))
-                .min(Comparator.comparingDouble(bars -> toWords(barrier, Box.union(bars))))
+                .min(Comparator.comparingDouble(bars -> distanceToLabel(barrier, Box.union(bars))))
                 .orElseGet(() -> bars(barrier, FROM_CLIENT.getFirst()));
     }
 
@@ -167,8 +167,8 @@ public record RequestBarriers(
         return wires.stream().anyMatch(wire -> wire.reaches(bar.inset(-SPACING)));
     }
 
-    private double toWords(Barrier barrier, Box bars) {
-        return beside(barrier, bars)
+    private double distanceToLabel(Barrier barrier, Box bars) {
+        return freeLabelBounds(barrier, bars)
                 .map(words -> Math.abs(words.centreY() - bars.centreY()))
                 .orElse(Double.MAX_VALUE);
     }
@@ -190,7 +190,7 @@ public record RequestBarriers(
     }
 
     /// Free bounds for the label, below or above the bars.
-    private Optional<Box> beside(Barrier barrier, Box bars) {
+    private Optional<Box> freeLabelBounds(Barrier barrier, Box bars) {
         WrappedPill pill = pill(barrier);
         double gap = gap(barrier);
         Shape.Wire first = barrier.wires.getFirst();
@@ -223,7 +223,7 @@ public record RequestBarriers(
         boolean isRepeat =
                 !written.add(ends.node + barrier.text + atLeft)
                         && !scene.refersTo(new Subject.OfClient(ends.client));
-        Box words = isRepeat ? all : beside(barrier, all).orElse(null);
+        Box words = isRepeat ? all : freeLabelBounds(barrier, all).orElse(null);
         if (words != null && !isRepeat) {
             pill.draw(drawing, words, colour, true);
         }

@@ -121,7 +121,7 @@ record ControllerMarks(
                         Colour.GOOD);
             }
         }
-        silence(broker, false);
+        drawMissingHeartbeat(broker, false);
         controller(stations.of(controller), controller, true);
     }
 
@@ -131,7 +131,7 @@ record ControllerMarks(
 
     /// Draws the ring of the missing heartbeat inside the silent broker, where no other broker's
     /// heartbeat passes.
-    private void silence(int broker, boolean hasRunOut) {
+    private void drawMissingHeartbeat(int broker, boolean hasRunOut) {
         Timeouts limits = input.snapshot().diagnostics().obstacles().timeouts();
         long sinceMs = Math.max(shown.episode().beganAtMs(), limits.controllerSinceMs());
         Point at = stations.inside(broker);
@@ -157,7 +157,7 @@ record ControllerMarks(
         if (!shown.hasArrived()
                 && shown.index() > 0
                 && shown.episode().phases().get(shown.index() - 1).step() == Step.NO_HEARTBEAT) {
-            silence(broker, true);
+            drawMissingHeartbeat(broker, true);
         }
         leaders.entrySet().stream()
                 .limit(MESSAGES_MAX)

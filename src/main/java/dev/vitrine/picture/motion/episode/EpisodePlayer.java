@@ -373,14 +373,14 @@ public final class EpisodePlayer {
                 play(next, 0);
             }
         } else if (inEpisodeMs >= SENTENCE_MS_MIN
-                && (next != null || !waits(current.episode(), ms))) {
+                && (next != null || !expectsNextPhase(current.episode(), ms))) {
             end();
         }
     }
 
     /// Whether the episode's next phase is expected soon. False while the cluster's time stands
     /// still.
-    private boolean waits(Episode episode, double ms) {
+    private boolean expectsNextPhase(Episode episode, double ms) {
         boolean stands = !picture.isLate() && picture.newest().snapshot().traffic().paused();
         return !isReplay && !stands && episode.awaited() != null && !episode.isStuck((long) ms);
     }

@@ -132,7 +132,7 @@ public record RecordDots(
                         .anyMatch(each ->
                                 each.role() == DrawnElement.Role.RECORD
                                         && inner.overlaps(each.bounds())
-                                        && original(transfer, each) == null);
+                                        && copiedOffsets(transfer, each) == null);
     }
 
     /// In the grid, the wire to a group passes behind the columns of the groups before it.
@@ -147,7 +147,7 @@ public record RecordDots(
 
     /// The offsets of the element, if it is a leader's cell that the transfer copies; otherwise
     /// null.
-    private static Snapshot.@Nullable Range original(Transfer transfer, DrawnElement element) {
+    private static Snapshot.@Nullable Range copiedOffsets(Transfer transfer, DrawnElement element) {
         Subject leader =
                 new Subject.OfReplica(
                         transfer.id().topic(), transfer.id().partition(), transfer.source());
@@ -282,7 +282,7 @@ public record RecordDots(
                 && size != null
                 && place.batchOffset() == transfer.from()
                 && size.batchRecords() == count(transfer)
-                && new BatchSigns(scene).areTheSubject();
+                && new BatchSigns(scene).isLessonAboutBatches();
     }
 
     private @Nullable ReplicaView log(Transfer transfer) {
@@ -325,7 +325,7 @@ public record RecordDots(
         // A truncated record comes after the one that has its offset now, and is not copied.
         Set<Snapshot.Range> taken = new HashSet<>();
         for (DrawnElement each : elements) {
-            Snapshot.Range offsets = original(transfer, each);
+            Snapshot.Range offsets = copiedOffsets(transfer, each);
             if (offsets != null && taken.add(offsets)) {
                 Box cell = each.bounds();
                 Box box =

@@ -22,7 +22,7 @@ public final class FreePlayPace {
 
     /// Whether records are animated in this frame. Call it for each frame, because it detects jumps
     /// in time.
-    public boolean lets(DrawingInput input) {
+    public boolean animatesRecords(DrawingInput input) {
         Snapshot now = input.snapshot();
         boolean goesOn = lastMs <= now.atMs() && now.atMs() <= lastMs + STEP_MS_MAX;
         lastMs = now.atMs();

@@ -56,7 +56,7 @@ public final class RecordFlow {
     private static final long TOGETHER_MS = 150;
 
     /// The maximum number of transfers at the same time. Beyond this, results are shown at once.
-    private static final int WAYS_MAX = 200;
+    private static final int TRANSFERS_MAX = 200;
 
     /// The kinds of transfers.
     public enum Kind {
@@ -296,7 +296,6 @@ public final class RecordFlow {
         return shown;
     }
 
-
     /// Schedules the changes of a new snapshot, and starts their transfers.
     ///
     /// @param atMs the pulse's time; [Long#MIN_VALUE] to show everything at once
@@ -341,20 +340,29 @@ public final class RecordFlow {
                         .set(lag.committed(), Math.max(readAtMs, storedAtMs));
             }
             if (showsGroupRequests && atMs != Long.MIN_VALUE) {
-                takeRequests(group, readAtMs);
+                takeCommits(group, readAtMs);
             }
         }
     }
 
     /// Starts one transfer for all commits of a group since the last snapshot.
-    private void takeRequests(GroupView group, long readAtMs) {
+    private void takeCommits(GroupView group, long readAtMs) {
         GroupView before = seen == null ? null : seen.group(group.name());
         if (before == null || group.lags().isEmpty()) {
             return;
         }
         TopicPartition any = group.lags().getFirst().id();
         if (!commits(group).equals(commits(before))) {
-            var _ = go(Kind.COMMIT, any, -1, -1, group.name(), group.coordinator(), -1, readAtMs);
+            var _ =
+                    startTransfer(
+                            Kind.COMMIT,
+                            any,
+                            -1,
+                            -1,
+                            group.name(),
+                            group.coordinator(),
+                            -1,
+                            readAtMs);
         }
     }
 
@@ -468,7 +476,17 @@ public final class RecordFlow {
                 long first = Math.max(from, write.records().from());
                 long to = Math.min(log.logEndOffset(), write.records().to());
                 if (first < to) {
-                    end.set(to, go(Kind.SEND, id, first, to, write.client(), log.node(), -1, atMs));
+                    end.set(
+                            to,
+                            startTransfer(
+                                    Kind.SEND,
+                                    id,
+                                    first,
+                                    to,
+                                    write.client(),
+                                    log.node(),
+                                    -1,
+                                    atMs));
                 }
             }
             return end.set(log.logEndOffset(), atMs);
@@ -476,13 +494,15 @@ public final class RecordFlow {
         long storedAtMs = track(ends, id, leader).whenReached(log.logEndOffset(), atMs);
         long to = log.logEndOffset();
         long leavesMs = Math.max(atMs, storedAtMs);
-        return end.set(to, go(Kind.COPY, id, from, to, "", log.node(), leader.node(), leavesMs));
+        return end.set(
+                to,
+                startTransfer(Kind.COPY, id, from, to, "", log.node(), leader.node(), leavesMs));
     }
 
     /// Starts a transfer.
     ///
     /// @return when the records arrive
-    private long go(
+    private long startTransfer(
             Kind kind,
             TopicPartition id,
             long from,
@@ -524,7 +544,7 @@ public final class RecordFlow {
                 break;
             }
         }
-        if (transfers.size() >= WAYS_MAX) {
+        if (transfers.size() >= TRANSFERS_MAX) {
             return transfer.departsMs();
         }
         transfers.add(transfer);
@@ -537,7 +557,7 @@ public final class RecordFlow {
         for (Message message : now.messages().reversed()) {
             if (message.from().equals(client.name())
                     && RequestApi.of(message.api()) == api
-                    && message.outcome() == Snapshot.Outcome.ANSWERED
+                    && message.outcome() == Snapshot.RequestOutcome.ANSWERED
                     && !message.isError()
                     && wanted.test(message)) {
                 return message;
@@ -580,7 +600,8 @@ public final class RecordFlow {
         TopicPartition slow = followed;
         TopicPartition id =
                 slow != null && answer.about().contains(slow) ? slow : answer.about().getFirst();
-        long arrivesMs = go(Kind.ANSWER, id, -1, -1, client.name(), answer.to(), -1, storedAtMs);
+        long arrivesMs =
+                startTransfer(Kind.ANSWER, id, -1, -1, client.name(), answer.to(), -1, storedAtMs);
         if (id.equals(slow)) {
             followed = null;
         }
@@ -609,8 +630,8 @@ public final class RecordFlow {
                                         transfer.kind().isError()
                                                 && each.about().contains(transfer.id()))) {
                     var _ =
-                            go(
-                                    UnknownOutcome.follows(each.error())
+                            startTransfer(
+                                    UnknownOutcome.isUnknownAfter(each.error())
                                             ? Kind.UNCONFIRMED
                                             : Kind.REFUSAL,
                                     each.about().getFirst(),
@@ -647,7 +668,7 @@ public final class RecordFlow {
                     long leavesMs = Math.max(atMs, track(highWatermarks, id, log).lastAtMs());
                     track.set(
                             track.last() + 1,
-                            go(
+                            startTransfer(
                                     Kind.READ,
                                     id,
                                     span.from(),
@@ -717,9 +738,9 @@ public final class RecordFlow {
             return atMs;
         }
         long leavesMs = Math.max(atMs, track(highWatermarks, id, log).lastAtMs());
-        return go(Kind.READ, id, run.from(), run.to(), client.name(), log.node(), -1, leavesMs);
+        return startTransfer(
+                Kind.READ, id, run.from(), run.to(), client.name(), log.node(), -1, leavesMs);
     }
-
 
     private Snapshot show(Snapshot now, long frameMs) {
         List<NodeView> nodes = deaths.shown(now.nodes(), transfers);

@@ -52,7 +52,7 @@ record CommittedFlags(LinesAroundLog lines, ProgressRule rule, Note note) {
                                 position == null ? note.forms() : brief,
                                 own,
                                 position,
-                                lines::takeUnwanted);
+                                lines::takeAvoidingTicks);
         flag = flag != null ? flag : draw(note.forms(), lines.spare(), null, lines::take);
         if (flag != null || rule.flagOffset() < 0) {
             return flag;
@@ -129,7 +129,7 @@ record CommittedFlags(LinesAroundLog lines, ProgressRule rule, Note note) {
 
     /// If the committed offset is the log end, frames the empty cell at which the group's next
     /// consumer will begin, and labels it with its offset.
-    private void nextPlace() {
+    private void frameNextCell() {
         long offset = rule.progress().committed();
         ReplicaView log = lines.log().row().log();
         if (offset != log.logEndOffset()
@@ -168,7 +168,7 @@ record CommittedFlags(LinesAroundLog lines, ProgressRule rule, Note note) {
         Box cells = lines.track().box();
         double x = pole();
         if (!rule.progress().hasOwner()) {
-            nextPlace();
+            frameNextCell();
         }
         if (hasPole() && box.x() - POLE <= x && x <= box.right()) {
             boolean isAbove = box.y() < cells.y();

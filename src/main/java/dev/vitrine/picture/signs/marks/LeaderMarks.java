@@ -64,7 +64,7 @@ record LeaderMarks(StageScene scene, RecordContents contents, LinesAroundLog lin
                 () -> new AclMarks(lines.drawing(), scene).ofTopic(lines, last));
         new RecordTimes(lines, scene).draw(cells);
         BatchSigns batches = new BatchSigns(scene);
-        if (batches.areTheSubject() && batches.showsBytes()) {
+        if (batches.isLessonAboutBatches() && batches.showsBytes()) {
             placer.add(
                     true,
                     () ->
@@ -88,7 +88,7 @@ record LeaderMarks(StageScene scene, RecordContents contents, LinesAroundLog lin
     private void add(Box line, ProgressRule rule) {
         Placer placer = lines.placer();
         ReadTicks ticks = new ReadTicks(lines, line, rule.readings());
-        ticks.want();
+        ticks.reserveSpace();
         rule.continued()
                 .ifPresent(note ->
                         placer.add(

@@ -49,13 +49,13 @@ public final class LinesAroundLog {
     private final LogLines heights;
     private final Placer placer;
     private final TakenPlaces taken;
-    private final LogPlaces site;
+    private final LogPlaces notePlaces;
 
     /// The number of group lines above the spare line.
     private final int beforeSpare;
 
     /// The areas reserved for read ticks.
-    private final TakenPlaces wanted = new TakenPlaces();
+    private final TakenPlaces tickAreas = new TakenPlaces();
 
     /// @param title the lines that hold the replica's name
     /// @param groups the groups that have marks at this log
@@ -81,7 +81,7 @@ public final class LinesAroundLog {
         plain.stream()
                 .limit(heights.count())
                 .forEach(group -> own.put(group.name(), below(own.size())));
-        this.site = new LogPlaces(log, title, all(!groups.isEmpty()), own, wanted);
+        this.notePlaces = new LogPlaces(log, title, all(!groups.isEmpty()), own, tickAreas);
     }
 
     LogLines heights() {
@@ -93,7 +93,7 @@ public final class LinesAroundLog {
     }
 
     public void add(Note note) {
-        site.add(placer, note);
+        notePlaces.add(placer, note);
     }
 
     /// The fallback for a mark whose shape does not fit: if a text refers to the mark, adds it as
@@ -188,13 +188,13 @@ public final class LinesAroundLog {
 
     /// Reserves space for a read tick. The reservation is weak: ticks are drawn last, so a sign
     /// that fits nowhere else can take their space.
-    void want(Box box) {
-        wanted.reserve(box);
+    void reserveForTick(Box box) {
+        tickAreas.reserve(box);
     }
 
     /// Like [#take], but also fails if the box overlaps the space reserved for ticks.
-    boolean takeUnwanted(Box box) {
-        return wanted.isFree(box) && take(box);
+    boolean takeAvoidingTicks(Box box) {
+        return tickAreas.isFree(box) && take(box);
     }
 
     /// Adds the element of a sign. A click selects the sign's first subject.

@@ -44,7 +44,7 @@ record MarkLines(LogSigns signs) {
                 matters = true;
                 text = say("end %s", NumberFormats.grouped(log.highWatermark()));
             }
-            Box box = matters ? named(high, text) : high;
+            Box box = matters ? drawLabel(high, text) : high;
             sign(Sign.HIGH_WATERMARK, text, box.union(widened(high)), Colour.TEXT);
         } else if (signs.isLeader()) {
             signs.around()
@@ -79,7 +79,7 @@ record MarkLines(LogSigns signs) {
     /// the label.
     ///
     /// @return the bounds of the label, or of the line if it gets no label
-    private Box named(Box line, String text) {
+    private Box drawLabel(Box line, String text) {
         if (!signs.isLeader() || signs.window().detail() == Detail.BAR) {
             return line;
         }

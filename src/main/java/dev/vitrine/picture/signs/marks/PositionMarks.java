@@ -26,7 +26,7 @@ record PositionMarks(LinesAroundLog lines, Box line, ReadCells readings, Note no
     /// @return the bounds of the mark; null if no form fits
     @Nullable Box next() {
         long next = readings.next();
-        String whole = whole();
+        String whole = longestForm();
         List<Form> forms = new ArrayList<>(List.of(new Form(line, whole, false)));
         Box spare = lines.spare();
         if (spare != null) {
@@ -38,7 +38,7 @@ record PositionMarks(LinesAroundLog lines, Box line, ReadCells readings, Note no
         forms.add(new Form(line, "", false));
         for (Form form : forms) {
             Box box = place(form, next);
-            if (form.text.isEmpty() ? lines.take(box) : lines.takeUnwanted(box)) {
+            if (form.text.isEmpty() ? lines.take(box) : lines.takeAvoidingTicks(box)) {
                 write(form, box, lines.track().window().showsEdge(next));
                 lines.drawing().add(note.element(whole, box));
                 return box;
@@ -48,7 +48,7 @@ record PositionMarks(LinesAroundLog lines, Box line, ReadCells readings, Note no
         return null;
     }
 
-    private String whole() {
+    private String longestForm() {
         return note.forms().getFirst();
     }
 
@@ -61,7 +61,7 @@ record PositionMarks(LinesAroundLog lines, Box line, ReadCells readings, Note no
 
     /// Whether the mark with its longest label, plus `width` pixels, fits into the group's line.
     boolean leavesRoom(double width) {
-        return place(new Form(line, whole(), false), readings.next()).right() + width
+        return place(new Form(line, longestForm(), false), readings.next()).right() + width
                 <= line.right();
     }
 

@@ -30,14 +30,14 @@ record ReadTicks(LinesAroundLog lines, Box line, ReadCells readings) {
     private static final double PADDING = 4;
 
     /// Reserves space for the ticks, so that other signs avoid it if they can.
-    void want() {
+    void reserveSpace() {
         boolean isShared = readings.isShared();
         for (CellRun<String> run : runs()) {
             if (isShared) {
-                lines.want(lines.at(line, run.from(), run.to()));
+                lines.reserveForTick(lines.at(line, run.from(), run.to()));
             }
             for (long offset = run.from(); offset < run.to(); offset++) {
-                lines.want(place(offset));
+                lines.reserveForTick(place(offset));
             }
         }
     }
@@ -61,7 +61,7 @@ record ReadTicks(LinesAroundLog lines, Box line, ReadCells readings) {
         boolean allFit = runs().stream().allMatch(run -> fits(run, PADDING));
         double around = allFit ? PADDING : PLACE + 2 * PADDING;
         for (CellRun<String> run : runs()) {
-            if (!isShared || !fits(run, around) || !named(run)) {
+            if (!isShared || !fits(run, around) || !drawNamedRun(run)) {
                 ticks(run);
             }
         }
@@ -106,7 +106,7 @@ record ReadTicks(LinesAroundLog lines, Box line, ReadCells readings) {
     /// Draws a run as a plate with the member's name.
     ///
     /// @return false if another sign occupies the space
-    private boolean named(CellRun<String> run) {
+    private boolean drawNamedRun(CellRun<String> run) {
         DrawingBuilder drawing = lines.drawing();
         Box box = stretch(run);
         String name = lines.nameOf(run.value());

@@ -52,9 +52,9 @@ record ShareMarks(LinesAroundLog lines, StageScene scene, GroupView group) {
         }
         for (CellRun<ShareSpan> run : CellRun.of(cells, cell -> partition.at(cell.offset()))) {
             if (run.value().hasRecords() && isWhole) {
-                whole(first + 1, run);
+                drawFullState(first + 1, run);
             } else if (run.value().hasRecords()) {
-                brief(first, run);
+                drawCompactState(first, run);
             }
         }
         if (isWhole) {
@@ -148,7 +148,7 @@ record ShareMarks(LinesAroundLog lines, StageScene scene, GroupView group) {
                 <= lines.track().window().cellWidth();
     }
 
-    private void whole(int line, CellRun<ShareSpan> run) {
+    private void drawFullState(int line, CellRun<ShareSpan> run) {
         ShareSpan span = run.value();
         Box top = at(line, run);
         Box count = at(line + 2, run);
@@ -175,7 +175,7 @@ record ShareMarks(LinesAroundLog lines, StageScene scene, GroupView group) {
         }
     }
 
-    private void brief(int line, CellRun<ShareSpan> run) {
+    private void drawCompactState(int line, CellRun<ShareSpan> run) {
         ShareSpan span = run.value();
         Box above = lines.above();
         Box box =

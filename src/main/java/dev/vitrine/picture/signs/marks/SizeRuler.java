@@ -97,13 +97,13 @@ record SizeRuler(LinesAroundLog lines, StageScene scene) {
         drawing.pill(span.centreX(), y, text, colour, true);
         drawing.sign(
                 lines.log().row().id("size-limit"), text, span, meaning.at(from, from + records));
-        beyond(line, from);
+        explainWholeSegment(line, from);
         return true;
     }
 
     /// Adds a label that explains why the records between the start of their segment and the ruler
     /// are not deleted yet.
-    private void beyond(Box line, long ruler) {
+    private void explainWholeSegment(Box line, long ruler) {
         List<Long> bases = lines.log().row().log().segments();
         long base = bases.stream().filter(at -> at <= ruler).reduce(ruler, (_, next) -> next);
         if (base == ruler || !lines.track().window().shows(base)) {

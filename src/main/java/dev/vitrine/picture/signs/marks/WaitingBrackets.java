@@ -37,7 +37,7 @@ record WaitingBrackets(LinesAroundLog lines, Box line, ReadCells readings) {
         for (String text : note.forms()) {
             double width = lines.drawing().width(text, TextStyle.STRONG);
             for (Box place : places(span, width, position)) {
-                if (lines.takeUnwanted(place)) {
+                if (lines.takeAvoidingTicks(place)) {
                     Paint on = lines.track().on();
                     lines.drawing()
                             .label(

@@ -35,7 +35,7 @@ final class BatchRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         BatchSigns signs = new BatchSigns(notes.scene());
-        boolean areTheSubject = signs.areTheSubject();
+        boolean areTheSubject = signs.isLessonAboutBatches();
         // When batch sizes are shown, their bars occupy the line.
         if (areTheSubject ? signs.showsBytes() : !notes.scene().refersTo(Sign.BATCH)) {
             return;
@@ -170,7 +170,7 @@ final class BatchRule implements SignRule {
                     replica.cells().stream()
                             .filter(cell -> cell.offset() < stored.from())
                             .flatMap(cell -> Stream.ofNullable(cell.record()))
-                            .filter(each -> RecordText.saySame(each, first))
+                            .filter(each -> RecordText.haveSameContent(each, first))
                             .toList();
             boolean cameAgain =
                     scene.left().stream()

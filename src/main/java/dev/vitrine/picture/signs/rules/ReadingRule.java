@@ -65,7 +65,7 @@ final class ReadingRule implements SignRule {
             boolean isOneOfSeveral = scene.shownGroups().shown(replica.id()).size() > 1;
             Notes.runs(
                             readings.cells(),
-                            cell -> word(replica, notes, cell, readings, isOneOfSeveral))
+                            cell -> noteForCell(replica, notes, cell, readings, isOneOfSeveral))
                     .forEach(isNews ? notes::add : notes::addIfReferenced);
         }
         if (scene.refersTo(Sign.DEAD_LETTER) && origin(replica, notes)) {
@@ -192,7 +192,7 @@ final class ReadingRule implements SignRule {
                                                 && each.logEnd() > 0));
     }
 
-    private static @Nullable Note word(
+    private static @Nullable Note noteForCell(
             ShownReplica replica,
             Notes notes,
             Cell cell,
@@ -311,7 +311,7 @@ final class ReadingRule implements SignRule {
             if (row != null
                     && topic != null
                     && ReadCells.failsOn(client, cell)
-                    && has(topic, row.value(), notes)) {
+                    && containsRecentValue(topic, row.value(), notes)) {
                 SignMeaning meaning =
                         progress.meaning(Sign.DEAD_LETTER, Colour.WARNING_TEXT, replica.subject());
                 return replica.note(
@@ -325,7 +325,7 @@ final class ReadingRule implements SignRule {
         return null;
     }
 
-    private static boolean has(TopicView topic, String value, Notes notes) {
+    private static boolean containsRecentValue(TopicView topic, String value, Notes notes) {
         return topic.partitions().stream()
                 .flatMap(partition -> Stream.ofNullable(partition.log(partition.leader())))
                 .flatMap(log ->

@@ -27,8 +27,9 @@ final class RecordRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         List<Cell> cells = replica.cells();
-        Notes.runs(cells, cell -> word(replica, cell, cells, notes)).forEach(notes::addAnyway);
-        named(replica, notes);
+        Notes.runs(cells, cell -> noteForCell(replica, cell, cells, notes))
+                .forEach(notes::addAnyway);
+        frameReferencedRecords(replica, notes);
         boolean isBrokerNamed =
                 notes.scene().options().references().stream()
                         .anyMatch(each ->
@@ -54,7 +55,7 @@ final class RecordRule implements SignRule {
 
     /// Frames the records that a text refers to: on the broker that the text names, or else on the
     /// leader.
-    private static void named(ShownReplica replica, Notes notes) {
+    private static void frameReferencedRecords(ShownReplica replica, Notes notes) {
         Note frame =
                 replica.note(
                         "named",
@@ -86,7 +87,7 @@ final class RecordRule implements SignRule {
         }
     }
 
-    private static @Nullable Note word(
+    private static @Nullable Note noteForCell(
             ShownReplica replica, Cell cell, List<Cell> cells, Notes notes) {
         StageScene scene = notes.scene();
         Note word = scene.allows(Sign.TRANSACTION) ? ofTransaction(replica, cell.part()) : null;
@@ -138,7 +139,7 @@ final class RecordRule implements SignRule {
                 && first != null
                 && earlier.offset() < cell.offset()
                 && id(earlier) != null
-                && RecordText.saySame(record, first);
+                && RecordText.haveSameContent(record, first);
     }
 
     private static @Nullable Note ofTransaction(ShownReplica replica, TransactionPart part) {

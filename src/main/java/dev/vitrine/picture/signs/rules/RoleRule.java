@@ -49,7 +49,7 @@ public record RoleRule(Replication replication) {
 
     /// Whether the replica's role gets a label, in addition to the colour of its cells. A lesson
     /// labels a leader that has followers, and the roles that its chapter refers to.
-    public boolean hasWord(NodeView node) {
+    public boolean hasLabel(NodeView node) {
         PartitionView partition = replication.partition();
         if (partition.leader() == node.id()) {
             return partition.replicas().size() > 1
@@ -64,13 +64,13 @@ public record RoleRule(Replication replication) {
 
     /// The role's note if it is worth showing: for the leader, a stale leader, a follower that is
     /// out of sync, or a role that a text refers to.
-    public Optional<Note> news(NodeView node) {
+    public Optional<Note> notableRole(NodeView node) {
         Note role = role(node);
         PartitionView partition = replication.partition();
         if (partition.leader() == node.id()) {
             return Optional.of(role)
                     .filter(_ ->
-                            hasWord(node)
+                            hasLabel(node)
                                     || (scene().brokers().size() > 1
                                             && scene().allows(Sign.LEADER)));
         }

@@ -41,7 +41,7 @@ public final class ActionSentence {
         List<Done> done = session.actions().subList(from, to);
         List<Action> all =
                 done.stream().map(each -> SessionReplay.byRoute(each, session.past())).toList();
-        List<Action> main = all.stream().filter(each -> !isMeans(each, all)).toList();
+        List<Action> main = all.stream().filter(each -> !isAuxiliary(each, all)).toList();
         if (main.isEmpty()) {
             List<Action> earlier =
                     Stream.concat(
@@ -65,7 +65,7 @@ public final class ActionSentence {
 
     /// Whether the action stops, starts or pauses a client only as a means for the request's other
     /// actions, as in a restart.
-    private static boolean isMeans(Action action, List<Action> request) {
+    private static boolean isAuxiliary(Action action, List<Action> request) {
         if (!(action instanceof Action.OfClient it)) {
             return false;
         }

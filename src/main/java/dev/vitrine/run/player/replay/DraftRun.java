@@ -16,7 +16,7 @@ import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.News;
 import dev.vitrine.model.projection.news.NewsFeed;
-import dev.vitrine.model.projection.outcome.Outcome;
+import dev.vitrine.model.projection.outcome.ActionOutcome;
 import dev.vitrine.model.projection.snapshot.LastAction;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.wait.Majority;
@@ -154,8 +154,8 @@ final class DraftRun implements Audience {
 
     /// The sentence on how a recorded action has changed its subject in this run.
     Optional<String> purpose(int step, LastAction action) {
-        return Outcome.ofAction(action, states.get(step), after(step))
-                .filter(each -> each.kind() != Outcome.Kind.STORED)
+        return ActionOutcome.ofAction(action, states.get(step), after(step))
+                .filter(each -> each.kind() != ActionOutcome.Kind.STORED)
                 .map(each -> say(each.text()));
     }
 

@@ -52,7 +52,7 @@ final class DraftSteps {
     /// the interval.
     private static final long ANSWER_MS_MAX = 8_000;
 
-    private static final long LOOK_MS = 1_000;
+    private static final long SAMPLE_INTERVAL_MS = 1_000;
     private static final long DELETION_MS_MAX = 20_000;
 
     private final RecordedSession session;
@@ -111,7 +111,7 @@ final class DraftSteps {
     private List<Action> repeated(List<Done> done) {
         List<Action> actions = new ArrayList<>();
         for (Done each : done) {
-            topics.placed(
+            topics.withRecordedReplicas(
                             SessionReplay.byRoute(each, session.past()),
                             each.atMs(),
                             session.untilMs())
@@ -207,11 +207,11 @@ final class DraftSteps {
             return 0;
         }
         long untilMs = Math.min(worst.after().atMs(), atMs + OUTCOME_SECONDS_MAX * 1_000L);
-        long resultMs = atMs + LOOK_MS;
+        long resultMs = atMs + SAMPLE_INTERVAL_MS;
         while (resultMs < untilMs
                 && StepOutcome.ofFreePlay(worst.before(), session.past().apply(resultMs)).stream()
                         .noneMatch(worst::isLike)) {
-            resultMs += LOOK_MS;
+            resultMs += SAMPLE_INTERVAL_MS;
         }
         return Math.clamp(
                 RESULT_MARGIN * (resultMs - atMs) / 1_000, RATE_SECONDS_MAX, OUTCOME_SECONDS_MAX);
@@ -308,7 +308,9 @@ final class DraftSteps {
 
     private List<String> sentences(long atMs, long untilMs) {
         List<String> said = new ArrayList<>();
-        for (long ms = Math.min(untilMs, atMs + ANSWER_MS_MAX); ms > atMs; ms -= LOOK_MS) {
+        for (long ms = Math.min(untilMs, atMs + ANSWER_MS_MAX);
+                ms > atMs;
+                ms -= SAMPLE_INTERVAL_MS) {
             Snapshot then = session.past().apply(ms);
             Headline.of(then, new NewsFeed().of(then), Findings.of(then))
                     .flatMap(DraftRun::withoutTrouble)

@@ -26,7 +26,9 @@ final class FirstSetUp {
         }
         Set<String> groups = new HashSet<>();
         int size = 0;
-        while (size < all.size() - 1 && adds(all.get(size)) && isPlain(all.get(size), groups)) {
+        while (size < all.size() - 1
+                && adds(all.get(size))
+                && isIndependentOfTime(all.get(size), groups)) {
             size++;
         }
         while (size > 0 && all.get(size).follows()) {
@@ -44,7 +46,7 @@ final class FirstSetUp {
     /// for a consumer that does not begin at the start of the logs.
     ///
     /// @param groups the groups seen so far; this method adds to them
-    private static boolean isPlain(Done done, Set<String> groups) {
+    private static boolean isIndependentOfTime(Done done, Set<String> groups) {
         return !(done.action() instanceof Action.StartConsumer(var plan))
                 || (new ShownConsumer(plan.settings()).reset().equals(USUAL_RESET)
                         && (plan.group().isEmpty() || groups.add(plan.group())));

@@ -69,7 +69,7 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
                         0,
                         null,
                         null);
-        return tried(empty, draft, session, progress);
+        return withTrialRuns(empty, draft, session, progress);
     }
 
     /// Appends the steps of a session to the last chapter of a lesson.
@@ -80,7 +80,7 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
         DraftSteps draft = new DraftSteps(session, 0);
         return draft.steps().isEmpty()
                 ? new LessonFromSession(lesson, session.leftOut())
-                : tried(lesson.repeatable(), draft, session, progress);
+                : withTrialRuns(lesson.repeatable(), draft, session, progress);
     }
 
     /// Builds the lesson's topology from the nodes and the set-up actions. Kafka's automatic leader
@@ -108,7 +108,7 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
         return actions.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    private static LessonFromSession tried(
+    private static LessonFromSession withTrialRuns(
             Lesson base, DraftSteps draft, RecordedSession session, Progress progress)
             throws InterruptedException {
         List<String> remarks = new ArrayList<>(session.leftOut());

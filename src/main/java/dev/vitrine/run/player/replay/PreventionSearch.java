@@ -1,7 +1,7 @@
 package dev.vitrine.run.player.replay;
 
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.TimingPreset;
@@ -20,7 +20,7 @@ public final class PreventionSearch implements AutoCloseable {
     private static final int TRIES_MAX = 8;
 
     /// The number of parallel runs: the moves with unchanged settings, and one remedy.
-    private static final int AT_ONCE = 2;
+    private static final int PARALLEL_RUNS = 2;
 
     /// @param challenge a challenge whose solution passes its test
     /// @param hasOwnMoves whether it uses the student's moves; false for those of the puzzle's
@@ -57,13 +57,13 @@ public final class PreventionSearch implements AutoCloseable {
                         .limit(TRIES_MAX)
                         .map(values -> puzzle.prevention(new Puzzle.Solution(moves, values)))
                         .toList();
-        try (Rehearsal rehearsal = new Rehearsal(AT_ONCE)) {
-            Future<Outcome> unchanged =
+        try (Rehearsal rehearsal = new Rehearsal(PARALLEL_RUNS)) {
+            Future<LessonOutcome> unchanged =
                     rehearsal.play(
                             puzzle.prevention(new Puzzle.Solution(moves, Map.of())), timings);
-            List<Future<Outcome>> runs =
+            List<Future<LessonOutcome>> runs =
                     tries.stream().map(each -> rehearsal.play(each, timings)).toList();
-            Outcome again = Rehearsal.outcome(unchanged);
+            LessonOutcome again = Rehearsal.outcome(unchanged);
             for (int i = 0; i < tries.size() && !again.passed() && again.broken().isEmpty(); i++) {
                 if (Rehearsal.outcome(runs.get(i)).passed()) {
                     return new Result(tries.get(i), true);

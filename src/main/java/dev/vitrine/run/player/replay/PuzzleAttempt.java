@@ -5,7 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.cluster.live.ClusterException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.PuzzleVerdict;
 import dev.vitrine.lesson.file.ForbiddenMoves;
@@ -164,7 +164,7 @@ public final class PuzzleAttempt implements Audience {
         if (request.size() > 1) {
             history.removeLast();
         } else if (isUndo) {
-            giveBack(history, done.action());
+            markUndone(history, done.action());
         }
         history.add(new Made(request.getFirst().atMs(), step(), !isUndo));
         set(
@@ -187,7 +187,7 @@ public final class PuzzleAttempt implements Audience {
 
     /// Marks the move that an undo reverts as undone. Not every move can be undone, so this is the
     /// last standing move on the same subject, or else the last standing move.
-    private static void giveBack(List<Made> history, Action undo) {
+    private static void markUndone(List<Made> history, Action undo) {
         List<Made> standing = history.reversed().stream().filter(Made::isStanding).toList();
         standing.stream()
                 .filter(each ->
@@ -261,7 +261,7 @@ public final class PuzzleAttempt implements Audience {
     }
 
     @Override
-    public synchronized void onEnd(Outcome outcome) {
+    public synchronized void onEnd(LessonOutcome outcome) {
         if (!outcome.broken().isEmpty()) {
             stop(say("The run stopped early: %s.", outcome.broken()));
         }

@@ -4,7 +4,7 @@ import dev.vitrine.cluster.live.ClusterException;
 import dev.vitrine.cluster.workload.WorkloadException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson.Step;
-import dev.vitrine.lesson.Outcome;
+import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.model.fault.TimeCommand;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -187,7 +187,7 @@ public final class ReplayAudience extends ForwardingAudience {
     }
 
     @Override
-    public void onEnd(Outcome outcome) {
+    public void onEnd(LessonOutcome outcome) {
         try {
             // Repeats the actions after the end of the lesson, and those that are left if the
             // lesson ended earlier this time.

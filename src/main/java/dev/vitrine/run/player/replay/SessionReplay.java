@@ -138,7 +138,7 @@ public final class SessionReplay {
             actions.addAll(topics.changesIn(past.apply(entry.atMs() - 1)));
         }
         Snapshot after = past.apply(untilMs);
-        topics.placed(byRoute(entry, past), entry.atMs(), endMs)
+        topics.withRecordedReplicas(byRoute(entry, past), entry.atMs(), endMs)
                 .forEach(each -> actions.addAll(actionsOf(each, after)));
         if (untilMs < entry.atMs()) {
             // Between two actions in the same millisecond there was no time for an effect.

@@ -53,7 +53,7 @@ final class TopicReplay {
     /// Returns the actions that repeat an action with the replica assignment of the first run.
     ///
     /// @param endMs the end of that run
-    List<Action> placed(Action action, long atMs, long endMs) {
+    List<Action> withRecordedReplicas(Action action, long atMs, long endMs) {
         own.add(action);
         return switch (action) {
             case Action.CreateTopic(TopicPlan plan) ->
@@ -75,7 +75,7 @@ final class TopicReplay {
                 known.remove(topic);
                 yield List.of(action);
             }
-            case Action.OfClient _, Action.SendRecord _ -> afterTopics(action, atMs, endMs);
+            case Action.OfClient _, Action.SendRecord _ -> withTopicCreations(action, atMs, endMs);
             case Action.Administrative _,
                     Action.Unawaited _,
                     Action.OfTable _,
@@ -91,7 +91,7 @@ final class TopicReplay {
 
     /// Returns the action, preceded by the creation of its unknown topics. Otherwise Kafka would
     /// create them automatically, on any brokers.
-    private List<Action> afterTopics(Action action, long atMs, long endMs) {
+    private List<Action> withTopicCreations(Action action, long atMs, long endMs) {
         List<Action> actions = new ArrayList<>();
         action.subjects().stream()
                 .flatMap(each ->

@@ -152,14 +152,14 @@ public final class ChartsView implements View {
             button.setUserData(each);
             button.setToggleGroup(group);
             button.setSelected(each == window);
-            button.setOnAction(event -> look(each));
+            button.setOnAction(event -> selectWindow(each));
             tools.add(button);
         }
         choice = group;
         return tools;
     }
 
-    private void look(Window wanted) {
+    private void selectWindow(Window wanted) {
         window = wanted;
         ToggleGroup group = choice;
         if (group != null) {
@@ -175,7 +175,7 @@ public final class ChartsView implements View {
             return false;
         }
         int next = window.ordinal() - zoomSteps.add(gesture.dy());
-        look(Window.values()[Math.clamp(next, 0, Window.values().length - 1)]);
+        selectWindow(Window.values()[Math.clamp(next, 0, Window.values().length - 1)]);
         return true;
     }
 
@@ -196,7 +196,7 @@ public final class ChartsView implements View {
         }
         Metrics now = input.snapshot().diagnostics().metrics();
         metrics = now.now();
-        Drawing made = made(input, measure, now);
+        Drawing made = buildDrawing(input, measure, now);
         drawn =
                 new Drawn(
                         now,
@@ -210,7 +210,7 @@ public final class ChartsView implements View {
         return made;
     }
 
-    private Drawing made(DrawingInput input, TextMeasure measure, Metrics now) {
+    private Drawing buildDrawing(DrawingInput input, TextMeasure measure, Metrics now) {
         TextCanvas canvas = new TextCanvas(input, measure);
         if (now.seconds().isEmpty()) {
             canvas.middle(say("No data yet. The charts start after the first full second."));
@@ -243,12 +243,14 @@ public final class ChartsView implements View {
             charts.get(i).draw(canvas, new Box(x, y, width, height - 8), axis);
         }
         double bottom =
-                metrics.isEmpty() ? TOP + rows * height : all(canvas, TOP + rows * height + 10);
+                metrics.isEmpty()
+                        ? TOP + rows * height
+                        : drawAllMetrics(canvas, TOP + rows * height + 10);
         return canvas.drawing.drawing(input.width(), Math.max(input.height(), bottom));
     }
 
     /// Draws all metrics, below the charts.
-    private double all(TextCanvas canvas, double top) {
+    private double drawAllMetrics(TextCanvas canvas, double top) {
         canvas.heading(TextCanvas.MARGIN, top, canvas.input.width(), say("All metrics"));
         double room = canvas.input.width() - 2 * TextCanvas.MARGIN;
         int columns = Math.max(1, (int) (room / CELL_WIDTH));

@@ -184,7 +184,7 @@ final class GroupGantt {
         drawing.label(
                 box.x(),
                 y + 23,
-                drawing.fit(second(member), room, TextStyle.SMALL),
+                drawing.fit(memberSubtitle(member), room, TextStyle.SMALL),
                 TextStyle.SMALL,
                 Colour.MUTED,
                 GROUND);
@@ -207,7 +207,7 @@ final class GroupGantt {
         }
     }
 
-    private String second(MemberPast member) {
+    private String memberSubtitle(MemberPast member) {
         if (!member.isHere()) {
             return say("left");
         }

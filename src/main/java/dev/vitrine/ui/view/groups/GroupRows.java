@@ -51,7 +51,7 @@ record GroupRows(
         List<List<MemberPast>> rows = new ArrayList<>();
         Map<String, Integer> rowOf = new TreeMap<>();
         for (MemberPast member : past.members()) {
-            int row = rowThatGoesOn(rows, member);
+            int row = rowOfRejoinedMember(rows, member);
             if (row < 0) {
                 row = rows.size();
                 rows.add(new ArrayList<>());
@@ -89,7 +89,7 @@ record GroupRows(
                 lastEnded);
     }
 
-    private static int rowThatGoesOn(List<List<MemberPast>> rows, MemberPast member) {
+    private static int rowOfRejoinedMember(List<List<MemberPast>> rows, MemberPast member) {
         for (int i = 0; i < rows.size(); i++) {
             MemberPast last = rows.get(i).getLast();
             if (last.name().equals(member.name())

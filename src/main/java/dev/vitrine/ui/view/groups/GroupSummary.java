@@ -67,7 +67,7 @@ final class GroupSummary {
         double x = name(box.x(), y) + 16;
         double end = states(x, y);
         others(groups, end + 20, y);
-        second(box.y() + 42);
+        drawSecondLine(box.y() + 42);
     }
 
     private double name(double x, double y) {
@@ -213,7 +213,7 @@ final class GroupSummary {
         }
     }
 
-    private void second(double y) {
+    private void drawSecondLine(double y) {
         if (group.isShared()) {
             String all = drawing.fit(String.join(" · ", text()), box.width(), TextStyle.BODY);
             drawing.label(box.x(), y, all, TextStyle.BODY, Colour.MUTED, GROUND);

@@ -175,13 +175,13 @@ final class OwnershipBars {
                                         hold.id(),
                                         who,
                                         NumberFormats.duration(hold.lengthMs(axis.nowMs())))
-                                + before(hold),
+                                + previousOwnerText(hold),
                         lane,
                         new Subject.OfPartition(hold.id().topic(), hold.id().partition())));
     }
 
     /// The tooltip suffix that names the previous owner; empty if that is unknown.
-    private String before(Hold now) {
+    private String previousOwnerText(Hold now) {
         Hold hold = rows.lastEnded().get(now.id());
         if (hold == null) {
             return "";

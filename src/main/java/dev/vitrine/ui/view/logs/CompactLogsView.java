@@ -78,12 +78,12 @@ public final class CompactLogsView implements DrawingSource {
         int columns = Math.clamp((int) ((input.width() - NAME_WIDTH) / PITCH), 1, COLUMNS_MAX);
         long from = Math.max(comparison.start(), comparison.end() + 1 - columns);
         OffsetWindow window = new OffsetWindow(NAME_WIDTH, PITCH, from, columns);
-        cache.turnTo(partition.id());
+        cache.selectPartition(partition.id());
         for (ReplicaComparison.Row row : comparison.rows()) {
             // Only a record says to which transaction it belongs.
             ReplicaView log = row.log();
             if (log != null && !log.transactions().isEmpty()) {
-                cache.want(log, row.up(), window.from(), window.to());
+                cache.requestRecords(log, row.up(), window.from(), window.to());
             }
         }
         double y =

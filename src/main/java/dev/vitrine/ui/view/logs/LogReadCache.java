@@ -35,7 +35,7 @@ final class LogReadCache implements LogRecords {
     static final long REST_NANOS = 250_000_000;
 
     /// The pause after a failed read.
-    static final long REFUSED_REST_NANOS = 1_000_000_000;
+    static final long RETRY_PAUSE_NANOS = 1_000_000_000;
 
     private final LogPort port;
     private final LongSupplier nanos;
@@ -66,7 +66,7 @@ final class LogReadCache implements LogRecords {
     }
 
     /// Clears the cache when another partition, another run, or its past is shown.
-    void turnTo(@Nullable TopicPartition next) {
+    void selectPartition(@Nullable TopicPartition next) {
         boolean isAnotherRun = !port.run().equals(run.get()) || past != port.isPast();
         if (isAnotherRun || !Objects.equals(next, id)) {
             id = next;
@@ -120,14 +120,14 @@ final class LogReadCache implements LogRecords {
     ///
     /// @param up whether its node runs
     /// @param to exclusive
-    void want(ReplicaView log, boolean up, long from, long to) {
+    void requestRecords(ReplicaView log, boolean up, long from, long to) {
         if (!up && !past) {
             return;
         }
         Reading reading = of(log.node());
         long first = Math.max(from, log.logStartOffset());
         long end = Math.min(Math.min(to, log.logEndOffset()), first + RECORDS_MAX);
-        boolean another = reading.isOfAnother(log);
+        boolean another = reading.isStale(log);
         boolean known = !another && reading.covers(first, end);
         if (reading.asking || (known && first < end) || nanos.getAsLong() < reading.restUntil) {
             return;
@@ -148,7 +148,7 @@ final class LogReadCache implements LogRecords {
                     }
                     reading.answers = failure == null;
                     if (failure != null) {
-                        reading.restUntil = nanos.getAsLong() + REFUSED_REST_NANOS;
+                        reading.restUntil = nanos.getAsLong() + RETRY_PAUSE_NANOS;
                     } else {
                         // Counted from the request, so that all nodes are asked in the same frame.
                         reading.restUntil = past ? askedAt : askedAt + REST_NANOS;
@@ -179,7 +179,7 @@ final class LogReadCache implements LogRecords {
 
         /// Whether the cached records are stale: the log was never read, or was truncated or
         /// compacted since the last read.
-        boolean isOfAnother(ReplicaView log) {
+        boolean isStale(ReplicaView log) {
             ReplicaView then = asOf;
             return then == null
                     || !then.ghosts().equals(log.ghosts())
@@ -192,8 +192,8 @@ final class LogReadCache implements LogRecords {
         }
 
         private void take(LogRange stretch, ReplicaView log) {
-            boolean goesOn = hasRead && !isOfAnother(log) && stretch.from() == to;
-            if (isOfAnother(log)) {
+            boolean goesOn = hasRead && !isStale(log) && stretch.from() == to;
+            if (isStale(log)) {
                 keepCutOff(log);
             }
             if (!goesOn) {

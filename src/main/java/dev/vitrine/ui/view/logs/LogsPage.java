@@ -66,7 +66,7 @@ record LogsPage(
         double table = beside ? Math.min(TABLE_MAX, input.width() * TABLE_SHARE) : 0;
         double right = input.width() - MARGIN - (beside ? table + MARGIN * 1.5 : 0);
         double x = MARGIN + NAME_WIDTH;
-        OffsetWindow window = view.scope(x, right - x, comparison.start(), end);
+        OffsetWindow window = view.computeWindow(x, right - x, comparison.start(), end);
         int rows = Math.max(1, comparison.rows().size());
         Density density = input.height() < LOW_BELOW ? Density.LOW : Density.ROOMY;
         double room = input.height() - 2 * MARGIN - TITLE - FOOT - SENTENCE;

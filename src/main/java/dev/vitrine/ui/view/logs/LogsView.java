@@ -68,7 +68,7 @@ public final class LogsView implements View {
 
     /// A counter that increases when the user scrolls, zooms or selects. A change invalidates the
     /// cached drawing.
-    private long looks;
+    private long viewVersion;
 
     /// @param zone the time zone of the timestamps
     public LogsView(LogPort port, ZoneId zone) {
@@ -82,14 +82,14 @@ public final class LogsView implements View {
     }
 
     private void look() {
-        looks++;
+        viewVersion++;
         onChange.run();
     }
 
     /// From now on a click shows a record, and the table has links to search and to send.
     public void setActions(RecordActions actions) {
         this.actions = actions;
-        looks++;
+        viewVersion++;
     }
 
     @Override
@@ -131,7 +131,7 @@ public final class LogsView implements View {
     @Override
     public boolean moved(Gesture gesture) {
         boolean across = Math.abs(gesture.dx()) > Math.abs(gesture.dy());
-        looks++;
+        viewVersion++;
         if (gesture.kind() == Gesture.Kind.SCROLL && !across) {
             return fits
                     && view.moved(
@@ -159,7 +159,7 @@ public final class LogsView implements View {
                 return false;
             }
         }
-        looks++;
+        viewVersion++;
         return true;
     }
 
@@ -267,7 +267,7 @@ public final class LogsView implements View {
                         input.palette(),
                         Texts.locale(),
                         cache.version(),
-                        looks);
+                        viewVersion);
         Seen before = seen;
         if (before == null || !before.isSame(now)) {
             seen = now;
@@ -310,7 +310,7 @@ public final class LogsView implements View {
             highlight = RecordHighlight.NONE;
             view.followEnd();
         }
-        cache.turnTo(id);
+        cache.selectPartition(id);
     }
 
     /// The selected partition, else the one shown last, else the one with the most lost records,
@@ -365,7 +365,7 @@ public final class LogsView implements View {
     private void read(ReplicaComparison comparison, OffsetWindow window) {
         for (Row row : comparison.rows()) {
             if (row.log() != null) {
-                cache.want(row.log(), row.up(), window.from(), window.to());
+                cache.requestRecords(row.log(), row.up(), window.from(), window.to());
             }
         }
     }

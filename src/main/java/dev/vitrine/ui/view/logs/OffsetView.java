@@ -29,15 +29,15 @@ final class OffsetView {
     /// Computes the window of offsets for the next drawing.
     ///
     /// @param end one past the last offset that has something to show
-    OffsetWindow scope(double x, double width, long start, long end) {
+    OffsetWindow computeWindow(double x, double width, long start, long end) {
         this.start = start;
         this.end = end;
         int columns = Math.max(1, (int) (width / pitch));
         long from;
         if (follows) {
-            from = lastFirst(columns);
+            from = firstOffsetMax(columns);
         } else {
-            from = Math.clamp((long) Math.floor(first), start, lastFirst(columns));
+            from = Math.clamp((long) Math.floor(first), start, firstOffsetMax(columns));
         }
         shown = new OffsetWindow(x, pitch, from, columns);
         return shown;
@@ -45,7 +45,7 @@ final class OffsetView {
 
     /// The highest offset that the first column can have. One column is left free for the next
     /// record.
-    private long lastFirst(int columns) {
+    private long firstOffsetMax(int columns) {
         return Math.max(start, end + 1 - columns);
     }
 
@@ -68,7 +68,7 @@ final class OffsetView {
 
     private void scrollBy(double columns) {
         double from = follows ? shown.from() : first;
-        long last = lastFirst(shown.columns());
+        long last = firstOffsetMax(shown.columns());
         first = Math.clamp(from + columns, (double) start, (double) Math.max(start, last));
         follows = columns > 0 && first >= last;
     }

@@ -81,7 +81,7 @@ public final class RecordFateText {
                                                         "failed: %s, but in the log";
                                                 case TRUNCATED -> "failed: %s, and truncated";
                                                 default ->
-                                                        UnknownOutcome.follows(fate.error())
+                                                        UnknownOutcome.isUnknownAfter(fate.error())
                                                                 ? "failed: %s, but it may be stored"
                                                                 : "failed: %s";
                                             },

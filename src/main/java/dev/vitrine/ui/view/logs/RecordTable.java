@@ -79,7 +79,12 @@ record RecordTable(
         }
         if (rows.isEmpty()) {
             drawing.label(
-                    box.x(), y + LINE / 2, why(row, reading), TextStyle.BODY, Colour.MUTED, ground);
+                    box.x(),
+                    y + LINE / 2,
+                    emptyMessage(row, reading),
+                    TextStyle.BODY,
+                    Colour.MUTED,
+                    ground);
             y += LINE;
         }
         return y;
@@ -91,7 +96,7 @@ record RecordTable(
     }
 
     /// The message that says why the table is empty.
-    private String why(Row row, Reading reading) {
+    private String emptyMessage(Row row, Reading reading) {
         ReplicaView log = row.log();
         if (log == null || log.logStartOffset() == log.logEndOffset()) {
             return say(row.end() == 0 ? "There are no records yet." : "All records were deleted.");

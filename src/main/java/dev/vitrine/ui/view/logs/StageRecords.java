@@ -60,7 +60,7 @@ public final class StageRecords implements RecordContents {
             }
         }
         long before = cache.version();
-        cache.turnTo(id);
+        cache.selectPartition(id);
         version += cache.version() - before;
         return cache;
     }
@@ -101,7 +101,7 @@ public final class StageRecords implements RecordContents {
     }
 
     private void ask(Request request) {
-        cache(request.log.id()).want(request.log, request.up, request.from, request.to);
+        cache(request.log.id()).requestRecords(request.log, request.up, request.from, request.to);
     }
 
     private LogReadCache.Reading reading(Request request) {
@@ -112,7 +112,7 @@ public final class StageRecords implements RecordContents {
     private boolean isKnown(Request request) {
         ReplicaView log = request.log;
         LogReadCache.Reading own = reading(request);
-        if (own.knows(log, request.from, request.to) && !own.isOfAnother(log)) {
+        if (own.knows(log, request.from, request.to) && !own.isStale(log)) {
             return true;
         }
         if (log.compactedTo() > request.from) {

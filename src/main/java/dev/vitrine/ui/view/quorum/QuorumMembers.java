@@ -82,7 +82,7 @@ final class QuorumMembers {
         double cells = x + NAME + ROLE;
         log(canvas, member, cells, y, end);
         double text = cells + CELLS * PITCH + 10;
-        String where = where(member, end);
+        String where = offsetsText(member, end);
         double room = x + width - text - 4;
         boolean fits = room >= WIDE;
         canvas.text(text, y, room, fits ? where : brief(member, end), TextStyle.MONO, Colour.TEXT);
@@ -159,7 +159,7 @@ final class QuorumMembers {
         }
     }
 
-    private static String where(Member member, long end) {
+    private static String offsetsText(Member member, long end) {
         if (member.logEndOffset() < 0) {
             return say("log end unknown");
         }

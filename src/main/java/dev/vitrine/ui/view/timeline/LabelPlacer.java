@@ -35,7 +35,7 @@ final class LabelPlacer {
         this.within = within;
     }
 
-    void take(Box box) {
+    void reserveSpace(Box box) {
         taken.add(box);
     }
 

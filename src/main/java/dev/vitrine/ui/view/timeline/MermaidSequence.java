@@ -3,7 +3,7 @@ package dev.vitrine.ui.view.timeline;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.ui.view.TimeAxis;
 import dev.vitrine.ui.view.timeline.TimelineRows.Row;
 
@@ -58,11 +58,12 @@ final class MermaidSequence {
             String text = message.api() + " v" + message.version() + about;
             lines.add(new Line(message.atMs(), from, "->>", to, text));
         }
-        boolean ended = message.outcome() != Outcome.WAITING && axis.shows(message.endedAtMs());
-        if (ended && message.outcome() == Outcome.CUT) {
+        boolean ended =
+                message.outcome() != RequestOutcome.WAITING && axis.shows(message.endedAtMs());
+        if (ended && message.outcome() == RequestOutcome.CUT) {
             String text = message.api() + ", connection lost";
             lines.add(new Line(message.endedAtMs(), to, "--x", from, text));
-        } else if (ended && message.outcome() == Outcome.ANSWERED) {
+        } else if (ended && message.outcome() == RequestOutcome.ANSWERED) {
             String arrow = message.isError() ? "--x" : "-->>";
             String text =
                     message.api()

@@ -4,7 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -99,7 +99,7 @@ final class TimelineArrows {
         boolean isSelected = input.selection() instanceof Subject.OfMessage && arrow.isLit();
         double share = arrow.isLit() ? 1 : 0.25;
         Colour colour = isSelected ? Colour.TEXT : Colour.ACCENT;
-        boolean ended = message.outcome() != Outcome.WAITING;
+        boolean ended = message.outcome() != RequestOutcome.WAITING;
         double answered = ended ? axis.x(message.endedAtMs()) : axis.x(input.nowMs());
         service(arrow, asked, Math.min(answered, axis.right()), ended);
         double top = Math.min(arrow.fromY(), arrow.toY());
@@ -107,7 +107,7 @@ final class TimelineArrows {
         if (asked >= axis.left() && asked <= axis.right()) {
             line(asked, arrow.fromY(), arrow.toY(), Paint.mix(colour, share, Colour.STAGE), false);
         }
-        if (message.outcome() == Outcome.ANSWERED
+        if (message.outcome() == RequestOutcome.ANSWERED
                 && answered >= axis.left()
                 && answered <= axis.right()) {
             Colour back = message.isError() ? Colour.DANGER : Colour.GOOD;
@@ -202,7 +202,9 @@ final class TimelineArrows {
         }
         return message.api()
                 + " "
-                + (message.outcome() == Outcome.CUT ? say("connection lost") : message.error());
+                + (message.outcome() == RequestOutcome.CUT
+                        ? say("connection lost")
+                        : message.error());
     }
 
     private static int weight(Arrow arrow) {

@@ -319,7 +319,7 @@ final class TimelineDrawing {
                             GROUND,
                             Paint.of(Colour.WARNING),
                             Shape.Dash.SOLID);
-            labels.take(badge);
+            labels.reserveSpace(badge);
             element(
                     "aggregated",
                     DrawnElement.Role.NOTE,
@@ -363,7 +363,7 @@ final class TimelineDrawing {
         double tall = TimelineTraffic.COLUMN_HEIGHT;
         double right = columns.getLast().x() + columns.getLast().width();
         Box box = new Box(left, y - TimelineLifelines.LINE / 2 - tall, right - left, tall);
-        labels.take(box);
+        labels.reserveSpace(box);
         String counted =
                 say("%s requests, %s with an error", NumberFormats.grouped(requests), errors);
         element(

@@ -4,7 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Timeline.Flow;
 import dev.vitrine.picture.shapes.NumberFormats;
@@ -76,13 +76,14 @@ final class TimelineTraffic {
     private void collect(List<Message> messages) {
         for (Message message : messages) {
             boolean isOver =
-                    message.outcome() != Outcome.WAITING && message.endedAtMs() < axis.fromMs();
+                    message.outcome() != RequestOutcome.WAITING
+                            && message.endedAtMs() < axis.fromMs();
             if (!isOver
                     && message.atMs() <= axis.toMs()
                     && message.atMs() >= keptFromMs
                     && rows.rows().containsKey(TimelineRows.from(message))
                     && rows.rows().containsKey(TimelineRows.to(message))
-                    && viewState.lets(message)) {
+                    && viewState.matchesFilter(message)) {
                 shown.add(message);
             }
         }

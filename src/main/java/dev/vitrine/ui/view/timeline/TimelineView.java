@@ -92,7 +92,7 @@ public final class TimelineView implements View {
             case DRAG -> viewState.pan(gesture.dx());
             case SCROLL -> {
                 boolean isSideways = Math.abs(gesture.dx()) > Math.abs(gesture.dy());
-                if (!isSideways && isHigher()) {
+                if (!isSideways && isTallerThanViewport()) {
                     return false;
                 }
                 viewState.pan(isSideways ? gesture.dx() : gesture.dy());
@@ -118,7 +118,7 @@ public final class TimelineView implements View {
         return true;
     }
 
-    private boolean isHigher() {
+    private boolean isTallerThanViewport() {
         DrawingInput input = last;
         Drawing drawing = lastDrawing;
         return input != null && drawing != null && drawing.height() > input.height();

@@ -96,7 +96,7 @@ final class TimelineViewState {
 
     /// Whether a request passes the filter. Every word must occur in its API, client, node, error
     /// or a partition.
-    boolean lets(Message message) {
+    boolean matchesFilter(Message message) {
         if (errorsOnly && !message.isError()) {
             return false;
         }

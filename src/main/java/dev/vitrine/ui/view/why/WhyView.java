@@ -342,7 +342,7 @@ public final class WhyView implements View {
         } else if (asked != null) {
             chain = keep(CauseChain.ofLast(happenings, asked));
         } else {
-            chain = keep(ofTrouble(diagnostics));
+            chain = keep(defaultChain(diagnostics));
         }
         if (fresh && (selection != null || !(asked instanceof Subject.OfCluster))) {
             asked = selection;
@@ -351,7 +351,7 @@ public final class WhyView implements View {
 
     /// The most interesting change while nothing is selected: the newest open incident of a group,
     /// else the last election.
-    private static @Nullable CauseChain ofTrouble(Diagnostics diagnostics) {
+    private static @Nullable CauseChain defaultChain(Diagnostics diagnostics) {
         List<ClusterChange> happenings = diagnostics.changes();
         for (Incident each : diagnostics.incidents().reversed()) {
             if (each.lasts() && each.about() instanceof Subject.OfGroup) {

@@ -58,7 +58,7 @@ final class HexDump {
     }
 
     /// The row in which the marked bytes start; -1 for none.
-    int wanted() {
+    int markedRow() {
         return marked == null ? -1 : marked.from() / perRow;
     }
 

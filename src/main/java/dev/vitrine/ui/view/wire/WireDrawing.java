@@ -8,7 +8,7 @@ import dev.vitrine.engine.frame.DecodedField.Kind;
 import dev.vitrine.engine.frame.DecodedFrame;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
@@ -29,7 +29,7 @@ import java.util.List;
 /// Draws one request: a summary, the tree of its fields, and its bytes.
 public final class WireDrawing {
     private static final double MARGIN = 14;
-    private static final String OVER = english("newer messages took their place.");
+    private static final String EVICTION_REASON = english("newer messages took their place.");
     private static final double HEAD = 30;
     static final double ROW = 17;
     private static final double INDENT = 13;
@@ -178,7 +178,7 @@ public final class WireDrawing {
     private static String sizes(Message message) {
         return NumberFormats.grouped(message.requestBytes())
                 + " B"
-                + (message.outcome() == Outcome.ANSWERED
+                + (message.outcome() == RequestOutcome.ANSWERED
                         ? " → " + NumberFormats.grouped(message.responseBytes()) + " B"
                         : "");
     }
@@ -225,7 +225,7 @@ public final class WireDrawing {
                         1,
                         Paint.of(Colour.CARD_BORDER)));
         HexDump dump = new HexDump(drawing, words, viewState.marked(), frame, bytes, perRow);
-        int hexTop = viewState.hexTop(dump.rows(), room, dump.wanted());
+        int hexTop = viewState.hexTop(dump.rows(), room, dump.markedRow());
         dump.draw(hexTop, room, hexX, top);
         scrollBar(hexTop, room, dump.rows(), top, input.width() - 6);
     }
@@ -239,10 +239,12 @@ public final class WireDrawing {
                         say("There is no response: the producer asked for none (acks=0).");
                 case CUT -> say("There is no response: the connection was lost first.");
                 case ANSWERED ->
-                        say("The bytes of this response are no longer kept: %s", say(OVER));
+                        say(
+                                "The bytes of this response are no longer kept: %s",
+                                say(EVICTION_REASON));
             };
         }
-        return say("The bytes of this %s are no longer kept: %s", which, say(OVER));
+        return say("The bytes of this %s are no longer kept: %s", which, say(EVICTION_REASON));
     }
 
     private void note(String words, Colour colour) {

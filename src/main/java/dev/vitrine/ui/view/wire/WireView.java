@@ -8,7 +8,7 @@ import dev.vitrine.engine.frame.DecodedFrame;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
@@ -153,7 +153,7 @@ public final class WireView implements View {
         }
         Decoded known = decoded;
         if (known != null && known.message.seq() != message.seq()) {
-            viewState.begin();
+            viewState.resetForNewFrame();
         }
         if (known == null || !known.message.equals(message)) {
             known = decode(message, input.snapshot());
@@ -173,7 +173,7 @@ public final class WireView implements View {
         }
         if (known == null || !isKnown || (frame != null && !frame.equals(known.held))) {
             if (!isKnown) {
-                viewState.begin();
+                viewState.resetForNewFrame();
             }
             known = decode(Objects.requireNonNull(frame));
             decoded = known;
@@ -218,7 +218,7 @@ public final class WireView implements View {
         Message newest = null;
         for (Message each : all.reversed()) {
             newest = newest == null ? each : newest;
-            if (each.outcome() != Outcome.WAITING && each.atMs() < before) {
+            if (each.outcome() != RequestOutcome.WAITING && each.atMs() < before) {
                 return each;
             }
         }

@@ -35,11 +35,11 @@ final class WireViewState {
 
     void show(WireSide other) {
         side = other;
-        begin();
+        resetForNewFrame();
     }
 
     /// Resets the scroll position and the marks for another frame.
-    void begin() {
+    void resetForNewFrame() {
         treeTop = 0;
         hexTop = 0;
         pointed = null;

@@ -12,7 +12,7 @@ import dev.vitrine.model.projection.EventsByHand;
 import dev.vitrine.model.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.Outcome;
+import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.model.projection.snapshot.Snapshot.Severity;
 
 import org.junit.jupiter.api.Test;
@@ -230,7 +230,7 @@ final class ClientsTest extends EventsByHand {
         ask(2, 8, "Produce");
         kill(2);
 
-        assertThat(outcomes()).containsExactly(Outcome.WAITING, Outcome.CUT);
+        assertThat(outcomes()).containsExactly(RequestOutcome.WAITING, RequestOutcome.CUT);
     }
 
     /// A broker reads the next request of a connection only when it is done with the last.
@@ -239,7 +239,7 @@ final class ClientsTest extends EventsByHand {
         ask(1, 7, "Produce");
         ask(1, 7, "Produce");
 
-        assertThat(outcomes()).containsExactly(Outcome.UNANSWERED, Outcome.WAITING);
+        assertThat(outcomes()).containsExactly(RequestOutcome.UNANSWERED, RequestOutcome.WAITING);
     }
 
     @Test
@@ -465,7 +465,7 @@ final class ClientsTest extends EventsByHand {
                         Map.of()));
     }
 
-    private List<Outcome> outcomes() {
+    private List<RequestOutcome> outcomes() {
         return projector.snapshot().messages().stream().map(Message::outcome).toList();
     }
 }

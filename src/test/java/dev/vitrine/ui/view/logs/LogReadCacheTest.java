@@ -86,18 +86,18 @@ class LogReadCacheTest {
 
     @Test
     void nodeIsAskedOnceForWhatIsInViewAndThenOnlyForWhatIsNew() {
-        cache.turnTo(ID);
-        cache.want(log(10), true, 4, 12);
-        cache.want(log(10), true, 4, 12);
+        cache.selectPartition(ID);
+        cache.requestRecords(log(10), true, 4, 12);
+        cache.requestRecords(log(10), true, 4, 12);
         assertThat(port.asked).hasSize(1);
         assertThat(port.asked.getFirst().from()).isEqualTo(4);
         assertThat(port.asked.getFirst().records()).isEqualTo(6);
         port.answer(4, 10, 0);
 
         rest();
-        cache.want(log(10), true, 4, 12);
+        cache.requestRecords(log(10), true, 4, 12);
         assertThat(port.asked).as("all is known").hasSize(1);
-        cache.want(log(13), true, 5, 14);
+        cache.requestRecords(log(13), true, 5, 14);
         assertThat(port.asked.getLast().from()).isEqualTo(10);
         port.answer(10, 13, 0);
         assertThat(cache.of(1).row(4)).isNotNull();
@@ -106,43 +106,43 @@ class LogReadCacheTest {
 
     @Test
     void whatWasReadOfAnotherRunIsReadAnew() {
-        cache.turnTo(ID);
-        cache.want(log(10), true, 0, 10);
+        cache.selectPartition(ID);
+        cache.requestRecords(log(10), true, 0, 10);
         port.answer(0, 10, 0);
         port.run = "another";
-        cache.turnTo(ID);
+        cache.selectPartition(ID);
         assertThat(cache.of(1).row(4)).isNull();
-        cache.want(log(10), true, 0, 10);
+        cache.requestRecords(log(10), true, 0, 10);
         assertThat(port.asked).hasSize(2);
     }
 
     @Test
     void nodeRestsBetweenTwoQuestionsAndLongerWhenItGaveNoAnswer() {
-        cache.turnTo(ID);
-        cache.want(log(10), true, 0, 12);
+        cache.selectPartition(ID);
+        cache.requestRecords(log(10), true, 0, 12);
         port.answer(0, 10, 0);
-        cache.want(log(11), true, 0, 12);
+        cache.requestRecords(log(11), true, 0, 12);
         assertThat(port.asked).hasSize(1);
         rest();
-        cache.want(log(11), true, 0, 12);
+        cache.requestRecords(log(11), true, 0, 12);
         assertThat(port.asked).hasSize(2);
         port.asked.getLast().answer().completeExceptionally(new IllegalStateException("down"));
         rest();
-        cache.want(log(11), true, 0, 12);
+        cache.requestRecords(log(11), true, 0, 12);
         assertThat(port.asked).hasSize(2);
-        nanos += LogReadCache.REFUSED_REST_NANOS;
-        cache.want(log(11), true, 0, 12);
+        nanos += LogReadCache.RETRY_PAUSE_NANOS;
+        cache.requestRecords(log(11), true, 0, 12);
         assertThat(port.asked).hasSize(3);
     }
 
     @Test
     void logThatWasCutIsReadAnewAndWhatWasCutOffIsKept() {
-        cache.turnTo(ID);
-        cache.want(log(10), true, 0, 12);
+        cache.selectPartition(ID);
+        cache.requestRecords(log(10), true, 0, 12);
         port.answer(0, 10, 0);
         Ghost ghost = new Ghost(new Range(8, 10), 5, List.of(), List.of(new EpochStart(0, 0)));
         rest();
-        cache.want(log(9, ghost), true, 0, 12);
+        cache.requestRecords(log(9, ghost), true, 0, 12);
         assertThat(port.asked.getLast().from()).isZero();
         port.answer(0, 9, 1);
         assertThat(cache.of(1).row(9)).isNull();
@@ -154,8 +154,8 @@ class LogReadCacheTest {
 
     @Test
     void whatCompactionTookIsAGapAndWhatWasNotReadIsNone() {
-        cache.turnTo(ID);
-        cache.want(log(10), true, 2, 12);
+        cache.selectPartition(ID);
+        cache.requestRecords(log(10), true, 2, 12);
         port.asked
                 .getLast()
                 .answer()
@@ -168,32 +168,32 @@ class LogReadCacheTest {
 
     @Test
     void ofThePastNodesThatAreDownAnswerTooAndWithoutRest() {
-        cache.turnTo(ID);
-        cache.want(log(10), false, 0, 12);
+        cache.selectPartition(ID);
+        cache.requestRecords(log(10), false, 0, 12);
         assertThat(port.asked).isEmpty();
-        cache.want(log(10), true, 0, 12);
+        cache.requestRecords(log(10), true, 0, 12);
         port.answer(0, 10, 0);
 
         port.past = true;
-        cache.turnTo(ID);
+        cache.selectPartition(ID);
         assertThat(cache.of(1).row(4)).as("what is now was not so then").isNull();
-        cache.want(log(6), false, 0, 12);
+        cache.requestRecords(log(6), false, 0, 12);
         port.answer(0, 6, 0);
-        cache.want(log(5), false, 0, 12);
+        cache.requestRecords(log(5), false, 0, 12);
         assertThat(port.asked).hasSize(3);
         port.answer(0, 5, 0);
         assertThat(cache.of(1).row(4)).isNotNull();
 
         port.past = false;
-        cache.turnTo(ID);
+        cache.selectPartition(ID);
         assertThat(cache.of(1).row(4)).isNull();
     }
 
     @Test
     void answerAboutAnotherPartitionIsDropped() {
-        cache.turnTo(ID);
-        cache.want(log(10), true, 0, 12);
-        cache.turnTo(new TopicPartition("orders", 1));
+        cache.selectPartition(ID);
+        cache.requestRecords(log(10), true, 0, 12);
+        cache.selectPartition(new TopicPartition("orders", 1));
         port.answer(0, 10, 0);
         assertThat(cache.of(1).rows()).isEmpty();
     }

@@ -12,10 +12,10 @@ class OffsetViewTest {
         OffsetView view = new OffsetView();
         view.show(500);
         for (int i = 0; i < events; i++) {
-            view.scope(0, 1_010, 0, 1_000);
+            view.computeWindow(0, 1_010, 0, 1_000);
             view.moved(new Gesture(Gesture.Kind.ZOOM, 500, 0, 0, pixels));
         }
-        return view.scope(0, 1_010, 0, 1_000);
+        return view.computeWindow(0, 1_010, 0, 1_000);
     }
 
     @Test

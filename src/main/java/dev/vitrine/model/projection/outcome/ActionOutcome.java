@@ -16,7 +16,8 @@ import java.util.Optional;
 /// @param more a second sentence; may be empty
 /// @param subjects the main subject first
 /// @param atMs when the action or the trouble ended
-public record Outcome(Kind kind, Message text, Message more, List<Subject> subjects, long atMs) {
+public record ActionOutcome(
+        Kind kind, Message text, Message more, List<Subject> subjects, long atMs) {
     public enum Kind {
         CLUSTER_BACK,
         /// A broker runs again. The subjects are the brokers that are still down.
@@ -35,22 +36,23 @@ public record Outcome(Kind kind, Message text, Message more, List<Subject> subje
 
     /// The newest recovery from a trouble, or else the outcome of the last action. A recovery
     /// counts only until the next action.
-    public static Optional<Outcome> of(Snapshot now) {
+    public static Optional<ActionOutcome> of(Snapshot now) {
         return new Recoveries(now)
                 .find()
-                .max(Comparator.comparingLong(Outcome::atMs))
+                .max(Comparator.comparingLong(ActionOutcome::atMs))
                 .or(() -> ofAction(now));
     }
 
     /// The outcome of the last action; empty while it has none.
-    public static Optional<Outcome> ofAction(Snapshot now) {
+    public static Optional<ActionOutcome> ofAction(Snapshot now) {
         return Optional.ofNullable(now.diagnostics().lastAction())
                 .flatMap(action -> new Purposes(action, now).find());
     }
 
     /// The outcome of an action in another run, from that run's snapshots before and after the
     /// action.
-    public static Optional<Outcome> ofAction(LastAction action, Snapshot before, Snapshot after) {
+    public static Optional<ActionOutcome> ofAction(
+            LastAction action, Snapshot before, Snapshot after) {
         return new Purposes(
                         new LastAction(
                                 action.ended(), LastAction.Baseline.of(before), action.lastRun()),

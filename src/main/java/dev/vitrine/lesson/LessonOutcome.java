@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// @param broken why the lesson stopped early, as a clause; empty if it was played to the end
 /// @param uncaused elections and lost sessions that the lesson did not cause, as clauses
 /// @param tookMs how long it took, in the cluster's time
-public record Outcome(
+public record LessonOutcome(
         String lesson,
         TimingPreset timings,
         List<FactResult> facts,
@@ -31,8 +31,8 @@ public record Outcome(
     /// With the results of a further run of the same file, which asks nothing.
     ///
     /// @param name of that run; it keeps the ids of the facts apart
-    public Outcome and(String name, Outcome other) {
-        return new Outcome(
+    public LessonOutcome and(String name, LessonOutcome other) {
+        return new LessonOutcome(
                 lesson,
                 timings,
                 Stream.concat(
