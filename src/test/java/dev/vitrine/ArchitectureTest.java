@@ -248,16 +248,32 @@ final class ArchitectureTest {
     }
 
     @Test
-    void noCodeListsSigns() throws IOException {
-        Pattern list =
-                Pattern.compile("(?<!\\w)Sign\\.[A-Z_]+,\\s*Sign\\.[A-Z_]+,\\s*Sign\\.[A-Z_]+");
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/vitrine/picture"))) {
+    void onlyTheClassesThatThePageNamesListSigns() throws IOException {
+        Pattern list = Pattern.compile("(?<!\\w)Sign\\.[A-Z_]+,\\s*Sign\\.[A-Z_]+");
+        List<String> listing = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                assertThat(list.matcher(Files.readString(file)).find())
-                        .as("%s lists signs; give them a SignTrait", file)
-                        .isFalse();
+                if (list.matcher(Files.readString(file)).find()) {
+                    listing.add(file.getFileName().toString().replace(".java", ""));
+                }
             }
         }
+        assertThat(listing)
+                .as("classes that list signs; give the signs a SignTrait")
+                .containsExactlyInAnyOrder(
+                        "BatchBytes", "CardRows", "ChapterNeeds", "EditorStage", "ReplicaCells");
+        assertThat(Files.readString(Path.of("ARCHITECTURE.md"))).contains(listing);
+    }
+
+    @Test
+    void onlySharingNamesTheEntryPoint() {
+        check(
+                noClasses()
+                        .that()
+                        .haveNameNotMatching("dev\\.vitrine\\.(Main|ui\\.edit\\.Sharing)")
+                        .should()
+                        .dependOnClassesThat(name(Main.class.getName()))
+                        .because("it stands above all folders"));
     }
 
     @Test
