@@ -58,6 +58,9 @@ final class Recompile {
     /// the form `dev/vitrine/Main`.
     private final Map<String, Path> sources = new TreeMap<>();
 
+    /// So many sources take long enough that the user needs a sign of progress.
+    private static final int ANNOUNCED_FROM = 200;
+
     private final Map<String, Path> outputs = new HashMap<>();
 
     /// The class files of each source, also of one that is gone.
@@ -160,6 +163,9 @@ final class Recompile {
                         .collect(Collectors.toCollection(TreeSet::new));
         if (stale.isEmpty()) {
             return false;
+        }
+        if (stale.size() >= ANNOUNCED_FROM) {
+            System.out.printf("Compiling %d source files.%n", stale.size());
         }
         Map<String, Map<String, byte[]>> compiled = compile(stale);
         Set<String> changed = new TreeSet<>();

@@ -390,8 +390,15 @@ public final class VitrineCommand implements Callable<Integer> {
         StartFailure.show(sentence(missing.get()));
         Path built = Path.of("target");
         Path pictures = (Files.isDirectory(built) ? built : Path.of("")).resolve(LESSON);
-        return spec.commandLine()
-                .execute("play", LESSON, "--headless", "--shots", pictures.toString());
+        int exit =
+                spec.commandLine()
+                        .execute("play", LESSON, "--headless", "--shots", pictures.toString());
+        if (Files.isDirectory(pictures)) {
+            spec.commandLine()
+                    .getOut()
+                    .println("The pictures are in " + pictures.toAbsolutePath() + ".");
+        }
+        return exit;
     }
 
     private static String sentence(@Nullable String message) {
