@@ -30,7 +30,7 @@ final class RecipesTest {
                 RECIPE.matcher(Files.readString(Path.of("scenarios", "RECIPES.md")))
                         .results()
                         .toList();
-        assertThat(recipes).hasSize(10);
+        assertThat(recipes).hasSize(13);
         return recipes.stream()
                 .map(each -> DynamicTest.dynamicTest(each.group(1), () -> play(each.group(2))));
     }

@@ -2,6 +2,9 @@ package dev.vitrine.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
 import dev.vitrine.Generated;
 import dev.vitrine.lesson.expression.Function;
 import dev.vitrine.lesson.file.ActionSchema;
@@ -45,6 +48,18 @@ final class LessonGuideTest {
     @Test
     void tableOfActionsMatchesTheSchema() throws IOException {
         check("actions", actions());
+    }
+
+    @Test
+    void tableOfTheTopologyMatchesTheSchema() throws IOException {
+        StringBuilder table = new StringBuilder("| field | what it says |\n|---|---|\n");
+        JsonNode schema = new ObjectMapper().readTree(PAGE.resolveSibling("schema.json").toFile());
+        schema.at("/$defs/topology/properties")
+                .forEachEntry((name, field) ->
+                        table.append(
+                                "| `%s` | %s |\n"
+                                        .formatted(name, field.get("description").asText())));
+        check("topology", table.toString());
     }
 
     @Test
