@@ -52,6 +52,10 @@ final class TurnSentencesTest {
         int turns = 0;
         for (Path file : library.files()) {
             Lesson lesson = library.read(file);
+            // The stage of free play has menus in place of the buttons of a turn.
+            if (lesson.wording().isFreePlay()) {
+                continue;
+            }
             Projector clients = new Projector();
             Lesson.Clients first = lesson.topology().clients();
             first.producers().forEach(start -> run(start, clients));

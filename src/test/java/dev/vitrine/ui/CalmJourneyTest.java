@@ -214,18 +214,17 @@ final class CalmJourneyTest {
 
         Map<String, Double> shares = new LinkedHashMap<>();
         Await.until(
-                part + " in trouble",
+                part + " in trouble, with a symbol for eyes that see no colour",
                 () -> {
                     Box box = box(part);
-                    if (box.area() == 0 || !isFilledAsTrouble(box)) {
+                    // The symbol fades in, so it is complete a little later than the colour.
+                    if (box.area() == 0 || !isFilledAsTrouble(box) || !hasSymbol(box, part)) {
                         return false;
                     }
                     BufferedImage after = picture();
                     Stream.concat(Stream.of(part), healthy.stream())
                             .forEach(each -> shares.put(each, changed(before, after, box(each))));
-                    assertThat(hasSymbol(box, part))
-                            .as("a symbol for eyes that see no colour")
-                            .isTrue();
+
                     return true;
                 });
 

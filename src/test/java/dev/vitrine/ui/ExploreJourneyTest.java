@@ -350,9 +350,10 @@ final class ExploreJourneyTest {
     }
 
     private static void awaitThirdCook(OpenWindow open) {
+        // The last phase of the episode has this label. The sentence follows the episode.
+        awaitText(open, "taken from cook\\d");
         awaitSentence(
                 open, "cook3 joined the group kitchen, so its partitions were shared out again.");
-        awaitText(open, "taken from cook\\d");
         Await.until("its card", () -> member(open, "cook3") != null);
     }
 

@@ -225,6 +225,7 @@ public final class LessonWriter {
                     part.put("with", remedy.settings());
                     part.put("explain", remedy.explanation());
                     part.put("cost", remedy.cost());
+                    part.put("lessSafe", remedy.isLessSafe());
                 });
     }
 

@@ -3,6 +3,7 @@ package dev.vitrine.run.player;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
+import dev.vitrine.lesson.SignVisibility;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -52,7 +53,9 @@ enum StepMoment {
 
     private boolean shows(Sign sign) {
         return switch (this) {
-            case PREDICTING -> false;
+            // Such a sign is on the stage for its whole chapter.
+            case PREDICTING ->
+                    sign.declaration().visibility() == SignVisibility.IF_CHAPTER_NEEDS_IT;
             case ACTING -> sign != Sign.RECORDS && sign != Sign.PIN;
             case UNPROVEN -> sign != Sign.PIN;
             case PROVEN -> true;

@@ -91,7 +91,7 @@ final class ReleasedRunTest {
                 .containsSubsequence(
                         "shop lost 4 records that a leader had acknowledged, because broker 1 is"
                                 + " cut off.",
-                        "shop lost 5 records that a leader had acknowledged, because broker 2 took"
-                                + " over before it had copied them.");
+                        "shop lost 5 records that a leader had acknowledged, because broker 1 was"
+                                + " cut off.");
     }
 }

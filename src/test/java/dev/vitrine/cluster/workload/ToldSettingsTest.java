@@ -101,6 +101,9 @@ final class ToldSettingsTest {
                     entry("once-side-by-side billing auto.offset.reset", "1.5"),
                     entry("once-side-by-side post auto.offset.reset", NEVER),
                     entry("read-again billing auto.offset.reset", NEVER),
+                    entry("poll-loop cook auto.offset.reset", NEVER),
+                    entry("poll-loop bistro auto.offset.reset", NEVER),
+                    entry("poll-loop baker auto.offset.reset", NEVER),
                     // No question is about the records from before the consumer's start.
                     entry("members-that-stay dora auto.offset.reset", NEVER),
                     entry("members-that-stay tom auto.offset.reset", NEVER),

@@ -17,6 +17,7 @@ import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.finding.FindingLines;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
@@ -63,6 +64,7 @@ final class PuzzleTruthTest {
     private FreePlay play;
     private Future<LessonOutcome> outcome;
     private SeenRun.Moment now;
+    private Snapshot atLastMove = Snapshot.EMPTY;
 
     private static Stream<String> ids() {
         return SHIPPED.course().lessons().stream()
@@ -122,6 +124,7 @@ final class PuzzleTruthTest {
     /// The cluster may refuse a move, but it must answer within the time limit of the test.
     private void move(List<Action> actions, long pauseMs) {
         play.note(actions);
+        atLastMove = now.shown();
         Future<?> done = threads.submit(() -> player.run().executor().executeAll(actions));
         while (!done.isDone()) {
             watch(0);
@@ -193,7 +196,7 @@ final class PuzzleTruthTest {
 
     private List<String> faultsOfVerdict(String id) {
         Lesson lesson = read(id).lesson();
-        PuzzleVerdict verdict = PuzzleVerdict.of(lesson.puzzle(), now.shown());
+        PuzzleVerdict verdict = PuzzleVerdict.since(lesson.puzzle(), atLastMove, now.shown());
         Drawing stage = new Screen(play.seen).ofPuzzle(lesson, verdict, now.shown());
         Box visible = new Box(0, 0, stage.width(), stage.height());
         return Stream.concat(

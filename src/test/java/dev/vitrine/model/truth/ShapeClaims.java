@@ -110,6 +110,17 @@ final class ShapeClaims {
                 (it, truth) ->
                         truth.history.coordinator(it.group()) == it.node()
                                 && (it.word(1) == null || it.word(1).equals(it.group())));
+        claims.add(
+                "sign GROUP_COORDINATOR",
+                "(?:coordinator of )?([\\w-]+(?:, [\\w-]+)+)",
+                (it, truth) ->
+                        Stream.of(it.word(1).split(", "))
+                                .allMatch(group -> truth.history.coordinator(group) == it.node()));
+        claims.add(
+                "words",
+                "fetches at #",
+                (it, truth) ->
+                        truth.log(it.partition(), log -> it.number(1) <= log.highWatermark()));
         claims.add("words", "votes", (it, truth) -> truth.isVoter(it.node()));
         claims.add("words", "cut off", (it, truth) -> truth.isCutOff(it.node()));
         claims.add(

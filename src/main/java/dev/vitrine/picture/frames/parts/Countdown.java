@@ -81,9 +81,13 @@ public record Countdown(
                                 ? say(
                                         "%s for %s: timeout",
                                         cause(), Durations.of(timeout.limitMs()))
-                                : text(), shortText(),
-// A text needs its countdown even on a full card.
-!isReferenced ? shortText() : say(timeout.hasRunOut() ? "timed out" : "time runs out")).referenced(isReferenced);
+                                : text(),
+                        shortText(),
+                        // A text needs its countdown even on a full card.
+                        !isReferenced
+                                ? shortText()
+                                : say(timeout.hasRunOut() ? "timed out" : "time runs out"))
+                .referenced(isReferenced);
     }
 
     /// The countdown as a part of a client's card, wrapped to the width.

@@ -33,7 +33,7 @@ final class NewsOfLessonsTest {
                     members-that-stay   | dora left the group removers, so its partitions were shared out again.
                     members-that-stay   | ann was silent for 10 s and left the group kitchen, so its partitions were shared out again.
                     retention           | Kafka deleted the records of photos-0 before offset 6, because there were too many.
-                    compaction          | Kafka deleted records of prices-0, because newer ones have the same key.
+                    compaction          | Compaction removed 3 older records of prices-0, because newer ones have the same key.
                     """)
     void isSaid(String lesson, String sentence) {
         Set<String> said = new LinkedHashSet<>();
