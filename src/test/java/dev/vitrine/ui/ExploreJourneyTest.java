@@ -350,8 +350,9 @@ final class ExploreJourneyTest {
     }
 
     private static void awaitThirdCook(OpenWindow open) {
-        // The last phase of the episode has this label. The sentence follows the episode.
-        awaitText(open, "taken from cook\\d");
+        // The episode shows the move, in place of a label on the partition.
+        Await.until(
+                "the phases of the rebalance", () -> open.enabled("3  New assignment").isPresent());
         awaitSentence(
                 open, "cook3 joined the group kitchen, so its partitions were shared out again.");
         Await.until("its card", () -> member(open, "cook3") != null);
