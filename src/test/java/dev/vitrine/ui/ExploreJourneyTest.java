@@ -359,13 +359,7 @@ final class ExploreJourneyTest {
     }
 
     private static void awaitCrash(OpenWindow open) {
-        Await.until(
-                "the crash",
-                () ->
-                        text(open, "#news-text")
-                                .matches(
-                                        "The group kitchen gets no records from .*, because cook3"
-                                                + " has crashed."));
+        Await.until("the phase of the crash", () -> open.enabled("1  No heartbeat").isPresent());
         Await.until(
                 "the rebalance",
                 () ->

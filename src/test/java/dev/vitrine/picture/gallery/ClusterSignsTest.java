@@ -284,7 +284,7 @@ final class ClusterSignsTest {
         assertThat(signs(Sign.ADDRESSES))
                 .singleElement()
                 .asString()
-                .contains("broker 3", "wrong address");
+                .contains("broker 3", "broker 1 →\n127.0.0.1:1");
     }
 
     @Test
