@@ -37,6 +37,12 @@ public record Addresses(StageScene scene, ClientView producer) {
                 .findFirst();
     }
 
+    /// Whether the producer's note names a broker's address. The note has room only for the brokers
+    /// that the step refers to.
+    public boolean showsAddressOf(NodeView broker) {
+        return broker.advertisedPort() > 0 && scene.refersTo(new Subject.OfNode(broker.id()));
+    }
+
     /// The address of a broker's port. Brokers listen only on the loopback interface.
     public static String of(int port) {
         return "127.0.0.1:" + port;

@@ -74,9 +74,7 @@ record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, d
                 learnt.addAll(
                         lines(text, TextStyle.STRONG, Colour.hueText(scene.hue(leader.id()))));
                 NodeView broker = scene.snapshot().node(leader.node());
-                if (broker != null
-                        && broker.advertisedPort() > 0
-                        && scene.refersTo(new Subject.OfNode(broker.id()))) {
+                if (broker != null && addresses.showsAddressOf(broker)) {
                     learnt.addAll(plain(Addresses.of(broker.advertisedPort())));
                 }
             }
