@@ -204,6 +204,13 @@ final class CauseClaims {
                                                         LinkEnd.ofClient(it.word(1)),
                                                         LinkEnd.of(it.number(2)),
                                                         false)
+                                        != null
+                                || truth.links()
+                                                .drop(
+                                                        0,
+                                                        LinkEnd.of(it.number(2)),
+                                                        LinkEnd.ofClient(it.word(1)),
+                                                        false)
                                         != null);
         claims.add(
                 "cause",

@@ -55,6 +55,19 @@ final class Situations {
 ? Kafka deleted [4578] records that kitchen had not read, because cook[12] was paused.*
 """),
                 Arguments.of(
+                        "kept-retry-after-repair",
+"""
+{'createTopic':{'name':'orders','replicas':[[1,2,3]]}}
+{'startProducer':{'name':'my-shop','topic':'orders','idempotence':false,'settings':{'retry.backoff.ms':'4000','retry.backoff.max.ms':'4000'}}}
+{'send':{'producer':'my-shop','records':1}}
+2 s
+drop PRODUCE 1->clients
+{'send':{'producer':'my-shop','records':1}}
+1 s
+heal
+? my-shop has stored 1 duplicate in orders, because the answer to PRODUCE .* was lost on its way.*
+"""),
+                Arguments.of(
                         "kept-one-replica",
 """
 {'createTopic':{'name':'orders','replicas':[[3]]}}

@@ -3,6 +3,7 @@ package dev.vitrine.model.truth;
 import dev.vitrine.cluster.live.Payload;
 import dev.vitrine.cluster.workload.ledger.RecordId;
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.OffsetUse;
 import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.NumberedName;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -23,6 +24,10 @@ import java.util.TreeMap;
 /// The witness sees a log only at its looks. So a tally may be higher than the log if the log has
 /// lost records, and a consumer may fetch more than its program gets.
 final class TallyWitness {
+    private record Appended(int node, String id, long offset) {}
+
+    private record Acknowledged(String id, long offset, int epoch) {}
+
     /// The producer of each record that a replica has shown, by partition, and by offset and epoch.
     private final Map<String, Map<List<Long>, RecordId>> seen = new HashMap<>();
 
@@ -32,13 +37,20 @@ final class TallyWitness {
     /// The partitions of which a record may have come and gone between two looks.
     private final Set<String> shortened = new HashSet<>();
 
+    /// The leader epoch of each record that a broker has appended.
+    private final Map<Appended, Integer> epochs = new HashMap<>();
+
+    /// By client, the records that brokers have acknowledged, whether or not the answer arrived.
+    private final Map<String, Set<Acknowledged>> acknowledged = new HashMap<>();
+
     /// Old recordings have no checksums, and so show no duplicates.
     private boolean hasChecksums;
 
     void take(List<Event> events, Witness truth) {
         for (Event event : events) {
             switch (event) {
-                case Event.RecordsAppended e -> hasChecksums |= e.checksum() > 0;
+                case Event.RecordsAppended e -> appended(e);
+                case Event.ResponseSent e -> answered(e);
                 case Event.LogTruncated e -> shortened.add(e.topic() + "-" + e.partition());
                 case Event.LogStartMoved e -> shortened.add(e.topic() + "-" + e.partition());
                 case Event.LogCompacted e -> shortened.add(e.topic() + "-" + e.partition());
@@ -71,6 +83,45 @@ final class TallyWitness {
                                                                     (long) each.leaderEpoch()),
                                                             its)));
         }
+    }
+
+    private void appended(Event.RecordsAppended e) {
+        hasChecksums |= e.checksum() > 0;
+        for (long offset = e.baseOffset(); offset <= e.lastOffset(); offset++) {
+            epochs.put(
+                    new Appended(e.node(), e.topic() + "-" + e.partition(), offset),
+                    e.leaderEpoch());
+        }
+    }
+
+    private void answered(Event.ResponseSent e) {
+        for (OffsetUse use : e.offsets()) {
+            String id = use.topic() + "-" + use.partition();
+            if (use.kind() == OffsetUse.Kind.ACKNOWLEDGED) {
+                for (long offset = use.from(); offset < use.to(); offset++) {
+                    acknowledged
+                            .computeIfAbsent(e.clientId(), _ -> new HashSet<>())
+                            .add(
+                                    new Acknowledged(
+                                            id,
+                                            offset,
+                                            epochs.getOrDefault(
+                                                    new Appended(e.node(), id, offset), -1)));
+                }
+            }
+        }
+    }
+
+    /// The records that a broker has acknowledged to a client, and that their leader's log lacks.
+    long lostAfterAnswer(String client, Witness truth) {
+        return acknowledged.getOrDefault(client, Set.of()).stream()
+                .filter(each ->
+                        truth.leaderLog(each.id).stream()
+                                .flatMap(log -> log.records().stream())
+                                .noneMatch(it ->
+                                        it.offset() == each.offset
+                                                && it.leaderEpoch() == each.epoch))
+                .count();
     }
 
     private List<RecordId> inLog(String producer, String id) {

@@ -167,17 +167,12 @@ final class TroubleClaims {
                 (it, truth) ->
                         it.number(2) <= truth.missing(it.word(1))
                                 && it.number(2) <= truth.produced(it.word(1)).lost());
-        // A producer that got no answer has sent records again, and does not know all
-        // acknowledgements.
+        // The producer may have given up before the answer came, so the brokers' answers count.
         claims.add(
                 "finding RECORDS_LOST",
                 "The log has lost # records? .* to @",
                 (it, truth) ->
-                        it.number(1)
-                                <= (truth.history.has(
-                                                "\\d+ paused|fault.*(held|lost).*|did cut \\d+ any")
-                                        ? truth.history.answered.get(it.word(2))
-                                        : truth.missing(it.word(2))));
+                        it.number(1) <= truth.history.tallies.lostAfterAnswer(it.word(2), truth));
         claims.add(
                 "finding WRITES_TO_FORMER_LEADER",
                 "@ still writes to broker #, which no longer leads (.*)",

@@ -128,6 +128,11 @@ public final class AccountsFold implements Copyable {
         return write;
     }
 
+    /// See [WritesFold#keepCauses].
+    void keepCausesOfRetries(HarmCauses causes) {
+        writes.keepCauses(causes);
+    }
+
     /// The client of [#write]; empty for none.
     public String writer() {
         return write == null ? "" : write.client();

@@ -141,6 +141,7 @@ public final class RecordTotalsFold implements Copyable {
             case Event.ResponseSent e when e.hasError() ->
                     Optional.ofNullable(producers.get(e.clientId()))
                             .ifPresent(it -> it.answered(e));
+            case Event.FaultInjected _ -> accounts.keepCausesOfRetries(causes);
             case Event.RecordsAppended e -> appended(e, causes);
             case Event.SegmentDeleted e when topics.leads(e.node(), e.topic(), e.partition()) ->
                     log(new TopicPartition(e.topic(), e.partition())).deletion =
@@ -185,8 +186,8 @@ public final class RecordTotalsFold implements Copyable {
         }
     }
 
-    /// The current cause of a producer's harm. A retry may come just after a fault has ended. So if
-    /// there is no current cause, a recent harm keeps its last cause.
+    /// The current cause of a producer's harm. If there is none, a harm that goes on keeps its last
+    /// cause.
     private @Nullable Cause causeOf(
             RecordTotals.Key key, Event e, Supplier<@Nullable Cause> present) {
         Total known = totals.get(key);
@@ -229,7 +230,13 @@ public final class RecordTotalsFold implements Copyable {
                     causeOf(
                             key,
                             e,
-                            () -> causes.ofRetry(write.client(), write.id(), write.earlierNode()));
+                            () ->
+                                    write.earlierCause() != null
+                                            ? write.earlierCause()
+                                            : causes.ofRetry(
+                                                    write.client(),
+                                                    write.id(),
+                                                    write.earlierNode()));
             add(key, write.records(), new How(Way.UNANSWERED, "", cause), e);
         }
         Log log = logs.get(new TopicPartition(e.topic(), e.partition()));

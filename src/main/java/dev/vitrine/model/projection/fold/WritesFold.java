@@ -3,6 +3,7 @@ package dev.vitrine.model.projection.fold;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.fold.ClientsFold.Wire;
+import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.NumberedName;
 import dev.vitrine.model.projection.snapshot.RequestApi;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Finds the client whose batch a leader has appended, and whether the log had that batch already.
@@ -31,8 +33,15 @@ final class WritesFold implements Copyable {
 
     /// @param isAgain whether the log has the same batch at an earlier offset
     /// @param earlierNode the broker that stored that batch
+    /// @param earlierCause the fault that stood between that broker and the client after it stored
+    ///   that batch; null for none
     record Write(
-            String client, TopicPartition id, long records, boolean isAgain, int earlierNode) {}
+            String client,
+            TopicPartition id,
+            long records,
+            boolean isAgain,
+            int earlierNode,
+            @Nullable Cause earlierCause) {}
 
     /// A Produce request without an answer.
     private static final class Request implements Copyable {
@@ -52,7 +61,9 @@ final class WritesFold implements Copyable {
         }
     }
 
-    private record Batch(Request request, Event.RecordsAppended appended) implements Copyable {}
+    /// @param cause why its producer may have got no answer; null if no fault is known
+    private record Batch(Request request, Event.RecordsAppended appended, @Nullable Cause cause)
+            implements Copyable {}
 
     private final TopicsFold topics;
     private final LinkedHashMap<Wire, Request> open = new LinkedHashMap<>();
@@ -84,13 +95,14 @@ final class WritesFold implements Copyable {
         if (request == null) {
             return null;
         }
-        Batch earlier = remember(id, new Batch(request, e));
+        Batch earlier = remember(id, new Batch(request, e, null));
         return new Write(
                 request.event.clientId(),
                 id,
                 e.lastOffset() - e.baseOffset() + 1,
                 earlier != null && isRetry(earlier, request, e, id),
-                earlier == null ? e.node() : earlier.appended.node());
+                earlier == null ? e.node() : earlier.appended.node(),
+                earlier == null ? null : earlier.cause);
     }
 
     /// Marks a duplicate batch of an idempotent producer as handled. The leader has not stored it
@@ -152,6 +164,25 @@ final class WritesFold implements Copyable {
         }
         request.hasFailed = e.hasError();
         return request.handled;
+    }
+
+    /// Stores with each recent batch why its producer may have got no answer. Must be called before
+    /// a fault ends, because the retry may come later.
+    void keepCauses(HarmCauses causes) {
+        batches.forEach((id, known) -> {
+            Map<List<Object>, Optional<Cause>> found = new HashMap<>();
+            known.replaceAll((_, batch) -> {
+                String client = batch.request.event.clientId();
+                int node = batch.appended.node();
+                return batch.cause != null
+                        ? batch
+                        : found.computeIfAbsent(
+                                        List.of(client, node),
+                                        _ -> Optional.ofNullable(causes.ofRetry(client, id, node)))
+                                .map(cause -> new Batch(batch.request, batch.appended, cause))
+                                .orElse(batch);
+            });
+        });
     }
 
     void closed(Wire wire) {
