@@ -1,5 +1,6 @@
 package dev.vitrine.lesson;
 
+import dev.vitrine.cluster.workload.Administrator;
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.cluster.workload.ConsumerPlan.Commit;
 import dev.vitrine.cluster.workload.ConsumerPlan.Output;
@@ -38,7 +39,8 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
         TOPIC,
         PARTITION,
         GROUP,
-        /// All brokers, with the name [#ALL_BROKERS]. Not in a challenge.
+        /// All brokers, with the name [#ALL_BROKERS]. Not in a challenge's file. For a puzzle's
+        /// move, also one broker or a quota.
         BROKERS
     }
 
@@ -82,6 +84,23 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
 
     public ChangeableSetting {
         values = List.copyOf(values);
+    }
+
+    /// The setting that an action sets, without values.
+    static ChangeableSetting of(Action.Configure action) {
+        String setting = action.setting();
+        return switch (action.owner()) {
+            case Administrator.Owner.Topic(String name) ->
+                    new ChangeableSetting(Owner.TOPIC, name, setting, List.of());
+            case Administrator.Owner.Producer(String name) ->
+                    new ChangeableSetting(Owner.PRODUCER, name, setting, List.of());
+            case Administrator.Owner.Group(String name) ->
+                    new ChangeableSetting(Owner.GROUP, name, setting, List.of());
+            case Administrator.Owner.AllBrokers _ ->
+                    new ChangeableSetting(Owner.BROKERS, ALL_BROKERS, setting, List.of());
+            case Administrator.Owner.Broker _, Administrator.Owner.Clients _ ->
+                    new ChangeableSetting(Owner.BROKERS, action.owner().text(), setting, List.of());
+        };
     }
 
     /// Its name in a solution: `shop acks`.
@@ -171,9 +190,14 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
 
     // ---- the plans of clients ------------------------------------------------------------------
 
-    /// The value that an action gives to this setting of a client, a topic or a partition.
+    /// The value that an action gives to this setting.
     public Optional<String> setBy(Action action) {
-        if (action.startedClient().equals(name)) {
+        if (action instanceof Action.Configure set) {
+            ChangeableSetting its = of(set);
+            return its.owner == owner && its.key().equals(key())
+                    ? Optional.of(Objects.requireNonNullElse(set.value(), DEFAULT))
+                    : Optional.empty();
+        } else if (action.startedClient().equals(name)) {
             if (owner == Owner.PRODUCER && action instanceof Action.StartProducer(var plan)) {
                 return Optional.of(of(plan));
             }
@@ -187,9 +211,7 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
                                 ? Integer.toString(topic.partitions())
                                 : topic.settings().getOrDefault(setting, DEFAULT));
             }
-            if (action instanceof Action.Configure set && set.setting().equals(setting)) {
-                return Optional.of(Objects.requireNonNullElse(set.value(), DEFAULT));
-            }
+
             if (action instanceof Action.CreatePartitions more && setting.equals(PARTITIONS)) {
                 return Optional.of(Integer.toString(more.partitions()));
             }
@@ -213,13 +235,12 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
                 : Optional.empty();
     }
 
-    /// This setting with its values in two actions; empty unless both set it, to different values.
-    Optional<ChangeableSetting> changedBy(Action first, Action later) {
-        List<String> both =
-                Stream.of(first, later).flatMap(each -> setBy(each).stream()).distinct().toList();
-        return both.size() == 2
-                ? Optional.of(new ChangeableSetting(owner, name, setting, both))
-                : Optional.empty();
+    /// This setting with an earlier value and that of an action; empty unless the action sets it to
+    /// another value.
+    Optional<ChangeableSetting> changedBy(String before, Action later) {
+        return setBy(later)
+                .filter(value -> !value.equals(before))
+                .map(value -> new ChangeableSetting(owner, name, setting, List.of(before, value)));
     }
 
     /// An action with another value for this setting. An action that does not set it is unchanged.

@@ -65,9 +65,9 @@ public final class ClientPlans {
             return List.of();
         }
         return names.stream()
-                .flatMap(name ->
-                        new ChangeableSetting(owner, first.startedClient(), name, List.of())
-                                .changedBy(first, again).stream())
+                .map(name -> new ChangeableSetting(owner, first.startedClient(), name, List.of()))
+                .flatMap(each ->
+                        each.setBy(first).flatMap(before -> each.changedBy(before, again)).stream())
                 .toList();
     }
 

@@ -2,7 +2,6 @@ package dev.vitrine.lesson;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.cluster.workload.Administrator;
 import dev.vitrine.lesson.ChangeableSetting.Owner;
 
 import java.util.ArrayList;
@@ -79,22 +78,38 @@ final class MovedSettings {
 
     /// The settings to which a move gives another value than they have at the start.
     private Stream<ChangeableSetting> changedBy(Action move) {
+        if (move.startedClient().isEmpty()) {
+            return setBy(move)
+                    .flatMap(each ->
+                            valueAtStart(each).flatMap(before -> each.changedBy(before, move)))
+                    .stream();
+        }
         return start.actions().stream()
-                .flatMap(first ->
-                        first.startedClient().equals(move.startedClient())
-                                        && !move.startedClient().isEmpty()
-                                ? ClientPlans.differences(first, move).stream()
-                                : ofTopic(move)
-                                        .flatMap(each -> each.changedBy(first, move))
-                                        .stream());
+                .filter(first -> first.startedClient().equals(move.startedClient()))
+                .flatMap(first -> ClientPlans.differences(first, move).stream());
     }
 
-    /// The setting of a topic or a partition that an action sets.
-    private static Optional<ChangeableSetting> ofTopic(Action action) {
-        if (action
-                instanceof
-                Action.Configure(Administrator.Owner.Topic(String topic), String setting, var _)) {
-            return Optional.of(new ChangeableSetting(Owner.TOPIC, topic, setting, List.of()));
+    /// Empty for a setting of a client or topic that only a move creates.
+    private Optional<String> valueAtStart(ChangeableSetting setting) {
+        return switch (setting.owner()) {
+            case BROKERS, GROUP ->
+                    Optional.of(
+                            setting.name().equals(ChangeableSetting.ALL_BROKERS)
+                                    ? start.settings()
+                                            .getOrDefault(
+                                                    setting.setting(), ChangeableSetting.DEFAULT)
+                                    : ChangeableSetting.DEFAULT);
+            case PRODUCER, CONSUMER, TOPIC, PARTITION ->
+                    start.actions().stream()
+                            .flatMap(each -> setting.setBy(each).stream())
+                            .findFirst();
+        };
+    }
+
+    /// The setting that an action sets, unless it starts a client.
+    private static Optional<ChangeableSetting> setBy(Action action) {
+        if (action instanceof Action.Configure set) {
+            return Optional.of(ChangeableSetting.of(set));
         }
         if (action instanceof Action.CreatePartitions more) {
             return Optional.of(

@@ -2,7 +2,9 @@ package dev.vitrine.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.cluster.workload.Administrator;
 import dev.vitrine.cluster.workload.ConsumerPlan;
+import dev.vitrine.engine.event.QuotaEntity;
 import dev.vitrine.lesson.PuzzleCounts.Count;
 import dev.vitrine.lesson.file.LessonLibrary;
 
@@ -58,6 +60,47 @@ final class PreventionTest {
                                 Map.of()));
         assertThat(test.challenge().mayChange().getLast().key()).isEqualTo("cook1 processingMs");
         assertThat(test.allSteps().getLast().actions()).containsExactly(slow);
+    }
+
+    @Test
+    void settingsOfBrokersGroupsAndQuotasThatAMoveChangedAreOffered() {
+        PuzzleLessons puzzle = read("break-no-orders");
+        List<Action> changes =
+                List.of(
+                        new Action.Configure(
+                                new Administrator.Owner.AllBrokers(), "message.max.bytes", "10"),
+                        new Action.Configure(
+                                new Administrator.Owner.Broker(2), "message.max.bytes", "20"),
+                        new Action.Configure(
+                                new Administrator.Owner.Group("kitchen"),
+                                "consumer.session.timeout.ms",
+                                "50000"),
+                        new Action.Configure(
+                                new Administrator.Owner.Clients(
+                                        new QuotaEntity(null, "shop", null)),
+                                "producer_byte_rate",
+                                "1"));
+        for (Action change : changes) {
+            Action.Configure set = (Action.Configure) change;
+            List<Puzzle.Move> moves =
+                    List.of(new Puzzle.Move(Lesson.Step.of("", List.of(change)), 0));
+
+            ChangeableSetting offered =
+                    puzzle.prevention(new Puzzle.Solution(moves, Map.of()))
+                            .challenge()
+                            .mayChange()
+                            .getLast();
+
+            assertThat(offered.setting()).isEqualTo(set.setting());
+            assertThat(offered.values()).containsExactly(ChangeableSetting.DEFAULT, set.value());
+            assertThat(puzzle.possibleRemedies(moves))
+                    .contains(Map.of(offered.key(), ChangeableSetting.DEFAULT));
+            assertThat(
+                            changes.stream()
+                                    .map(each -> offered.in(each, ChangeableSetting.DEFAULT))
+                                    .filter(each -> !changes.contains(each)))
+                    .containsExactly(new Action.Configure(set.owner(), set.setting(), null));
+        }
     }
 
     @Test

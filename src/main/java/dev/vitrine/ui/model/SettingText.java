@@ -17,6 +17,10 @@ public final class SettingText {
 
     /// The label of the setting's owner, such as `Producer shop`.
     public static String owner(ChangeableSetting setting, ShownNames names) {
+        if (setting.owner() == Owner.BROKERS
+                && !setting.name().equals(ChangeableSetting.ALL_BROKERS)) {
+            return setting.name();
+        }
         return say(
                 phrase(setting.owner()),
                 setting.owner() == Owner.TOPIC ? setting.name() : names.of(setting.name()));
