@@ -52,7 +52,6 @@ public final class WindowPreferences {
     /// The maximum number of the user's own lessons that are listed.
     static final int OWN_LESSONS_MAX = 5;
 
-    public static final double SIDE_MIN = 600;
     private static final double SIDE_MAX = 10_000;
 
     private final @Nullable PreferencesFile file;
@@ -125,7 +124,7 @@ public final class WindowPreferences {
     }
 
     public double height() {
-        return number("height", SIDE_MIN, SIDE_MAX, HEIGHT);
+        return number("height", ScaledRoot.HEIGHT_MIN, SIDE_MAX, HEIGHT);
     }
 
     private double number(String key, double least, double most, double otherwise) {

@@ -3,7 +3,6 @@ package dev.vitrine.ui.still;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.common.ScaledRoot;
-import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.theme.Theme;
@@ -23,7 +22,7 @@ public final class LessonScreenshots extends StillLesson {
     /// @param isLecture whether the window is shown as on a projector, with large text
     public record Format(int width, int height, Theme theme, boolean isLecture, Layout layout) {
         public static final int WIDTH_MIN = (int) ScaledRoot.WIDTH_MIN;
-        public static final int HEIGHT_MIN = (int) WindowPreferences.SIDE_MIN;
+        public static final int HEIGHT_MIN = 600;
 
         /// The maximum width or height in pixels: the largest texture that JavaFX draws.
         public static final int SIDE_MAX = 4_096;

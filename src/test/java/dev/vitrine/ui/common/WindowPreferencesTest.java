@@ -311,6 +311,15 @@ final class WindowPreferencesTest {
     }
 
     @Test
+    void theLowestWindowIsRemembered() {
+        WindowPreferences preferences = WindowPreferences.none();
+
+        preferences.size(1_000, ScaledRoot.HEIGHT_MIN);
+
+        assertThat(preferences.height()).isEqualTo(ScaledRoot.HEIGHT_MIN);
+    }
+
+    @Test
     void nonsenseIsForgotten() throws IOException {
         Path file = folder.resolve("window.properties");
         Files.writeString(file, "width=-3\nheight=wide\ntheme=pink\nzoom=very\nlayout=round\n");
