@@ -273,7 +273,7 @@ public final class GroupHistoryFold implements Copyable {
                         !allJoined
                                 && !owners.containsKey(id)
                                 && assignments.containsKey(ownership.owner(id))
-                                && ownership.markRevoking(id, ownership.owner(id)));
+                                && ownership.isRevoking(id, ownership.owner(id)));
         owners.forEach(ownership::assign);
         if (settled) {
             ownership.removeUnread(id -> false, event.atMs());
@@ -469,7 +469,7 @@ public final class GroupHistoryFold implements Copyable {
         List<TopicPartition> kept = new ArrayList<>(ownership.of(memberId));
         if (protocol == GroupProtocol.CLASSIC
                 && kept.removeIf(id ->
-                        ownership.markRevoking(id, memberId)
+                        ownership.isRevoking(id, memberId)
                                 && !ownership.isReportedBy(memberId, id))) {
             ownership.setAssignment(memberId, kept, List.of());
             ownership.settle(atMs);

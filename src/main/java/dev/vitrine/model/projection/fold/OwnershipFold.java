@@ -140,7 +140,7 @@ final class OwnershipFold implements Copyable {
         }
     }
 
-    boolean markRevoking(TopicPartition id, String member) {
+    boolean isRevoking(TopicPartition id, String member) {
         Lane lane = lanes.get(id);
         return lane != null && lane.toGiveUp && lane.owner.equals(member);
     }
