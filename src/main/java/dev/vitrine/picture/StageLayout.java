@@ -53,6 +53,7 @@ import dev.vitrine.picture.shapes.DrawingSource.Gesture;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.Paint;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.shapes.WheelSteps;
@@ -708,13 +709,15 @@ public final class StageLayout implements DrawingSource {
 
     private Drawing empty(DrawingInput input, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
-        drawing.labelCentred(
-                input.width() / 2,
-                input.height() / 2,
-                say(options.isLesson() ? "The brokers are starting" : "No brokers yet"),
-                TextStyle.TITLE,
-                Paint.of(Colour.MUTED),
-                Paint.of(Colour.STAGE));
+        try (var _ = drawing.as(ShapeKey.of("empty"))) {
+            drawing.labelCentred(
+                    input.width() / 2,
+                    input.height() / 2,
+                    say(options.isLesson() ? "The brokers are starting" : "No brokers yet"),
+                    TextStyle.TITLE,
+                    Paint.of(Colour.MUTED),
+                    Paint.of(Colour.STAGE));
+        }
         return drawing.drawing(input.width(), input.height());
     }
 }

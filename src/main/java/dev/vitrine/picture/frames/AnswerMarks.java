@@ -18,6 +18,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.signs.Callout;
 import dev.vitrine.picture.signs.marks.OffsetPlaces;
 
@@ -49,8 +50,10 @@ public final class AnswerMarks {
     /// @param stage the drawing so far
     static void draw(Callout callout, DrawingBuilder below, Drawing stage, StageAnswers answers) {
         AnswerMarks marks = new AnswerMarks(stage, callout, below);
-        marks.offer(answers);
-        marks.judge(answers);
+        try (var _ = callout.drawing().as(ShapeKey.of("answers"))) {
+            marks.offer(answers);
+            marks.judge(answers);
+        }
     }
 
     /// The bounds of a spot in a drawing: one box, or one for each replica.

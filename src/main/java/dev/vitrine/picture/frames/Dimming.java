@@ -12,9 +12,11 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -103,24 +105,30 @@ record Dimming(List<Box> bright, List<Shape> grounds) {
     /// The shapes of all layers in paint order, with the dimming plate below the bright shapes.
     ///
     /// @param layers from bottom to top
-    List<Shape> apply(List<Drawing> layers) {
+    Drawing apply(List<Drawing> layers) {
+        Drawing first = layers.getFirst();
         List<Shape> shapes = new ArrayList<>();
+        List<ShapeKey> keys = new ArrayList<>();
         List<Shape> above = new ArrayList<>();
+        List<ShapeKey> keysAbove = new ArrayList<>();
         for (Drawing layer : layers) {
-            for (Shape shape : layer.shapes()) {
-                (!bright.isEmpty() && isBright(shape) ? above : shapes).add(shape);
+            for (int i = 0; i < layer.shapes().size(); i++) {
+                boolean isAbove = !bright.isEmpty() && isBright(layer.shapes().get(i));
+                (isAbove ? above : shapes).add(layer.shapes().get(i));
+                (isAbove ? keysAbove : keys).add(layer.keys().get(i));
             }
         }
-        if (bright.isEmpty()) {
-            return shapes;
+        if (!bright.isEmpty()) {
+            Box stage = new Box(0, 0, first.width(), first.height());
+            Shape plate =
+                    new Shape.Plate(stage, 0, Paint.of(Colour.STAGE), null, 0, Shape.Dash.SOLID);
+            shapes.add(new Shape.Translucent(SHARE, List.of(plate)));
+            shapes.addAll(grounds);
+            keys.addAll(Collections.nCopies(1 + grounds.size(), ShapeKey.NONE));
+            shapes.addAll(above);
+            keys.addAll(keysAbove);
         }
-        Drawing first = layers.getFirst();
-        Box stage = new Box(0, 0, first.width(), first.height());
-        Shape plate = new Shape.Plate(stage, 0, Paint.of(Colour.STAGE), null, 0, Shape.Dash.SOLID);
-        shapes.add(new Shape.Translucent(SHARE, List.of(plate)));
-        shapes.addAll(grounds);
-        shapes.addAll(above);
-        return shapes;
+        return new Drawing(first.width(), first.height(), shapes, List.of(), keys);
     }
 
     private boolean isBright(Shape shape) {

@@ -14,6 +14,8 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
+import dev.vitrine.picture.shapes.Shift;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextMeasure;
@@ -54,8 +56,7 @@ public final class Pins {
     /// Adds the pins to a chart that replaces the brokers.
     public static Drawing onChart(Drawing chart, StageScene scene, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
-        chart.shapes().forEach(drawing::add);
-        chart.elements().forEach(drawing::add);
+        new Shift(0, 0).copy(chart, "", drawing);
         Box area = new Box(0, 0, chart.width(), chart.height());
         draw(new Callout(drawing, new TakenPlaces(drawing), area), chart, scene);
         return drawing.drawing(chart.width(), chart.height());
@@ -88,27 +89,31 @@ public final class Pins {
                                     Shape.Dash.SOLID));
                 }
             }
-            String text = drawing.fit(pin.phrase(), WIDTH_MAX, TextStyle.STRONG);
-            End start = ends.getFirst();
-            Optional<Box> onArrow =
-                    ends.size() == 1
-                            ? Optional.empty()
-                            : new PinArrow(
-                                            callout,
-                                            start.forArrow(),
-                                            ends.getLast().forArrow(),
-                                            otherBrokers(ends, stage))
-                                    .draw(text, Colour.ACCENT);
-            SignMeaning meaning =
-                    new SignMeaning(Sign.PIN, false, pin.subjects(), pin.offsets(), Colour.ACCENT);
-            if (ends.size() > 1 && onArrow.isEmpty()) {
-                drawing.add(new Dropped(meaning, Dropped.DropReason.NO_ARROW).element("pin-" + i));
+            try (var _ = drawing.as(ShapeKey.of("pin-" + i))) {
+                String text = drawing.fit(pin.phrase(), WIDTH_MAX, TextStyle.STRONG);
+                End start = ends.getFirst();
+                Optional<Box> onArrow =
+                        ends.size() == 1
+                                ? Optional.empty()
+                                : new PinArrow(
+                                                callout,
+                                                start.forArrow(),
+                                                ends.getLast().forArrow(),
+                                                otherBrokers(ends, stage))
+                                        .draw(text, Colour.ACCENT);
+                SignMeaning meaning =
+                        new SignMeaning(
+                                Sign.PIN, false, pin.subjects(), pin.offsets(), Colour.ACCENT);
+                if (ends.size() > 1 && onArrow.isEmpty()) {
+                    drawing.add(
+                            new Dropped(meaning, Dropped.DropReason.NO_ARROW).element("pin-" + i));
+                }
+                drawing.sign(
+                        "pin-" + i,
+                        text,
+                        onArrow.orElseGet(() -> beside(start, text, callout, stage)),
+                        meaning);
             }
-            drawing.sign(
-                    "pin-" + i,
-                    text,
-                    onArrow.orElseGet(() -> beside(start, text, callout, stage)),
-                    meaning);
         }
     }
 

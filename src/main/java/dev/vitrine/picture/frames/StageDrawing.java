@@ -25,7 +25,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
-import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 
 /// The static, reusable drawing of the stage. It adds the moving shapes for each frame.
 public final class StageDrawing {
@@ -54,7 +55,7 @@ public final class StageDrawing {
     /// the first frame.
     private @Nullable Rest rest;
 
-    private record Rest(Drawing rings, List<Shape> shapes) {}
+    private record Rest(Drawing rings, Drawing dimmed) {}
 
     /// The drawings are those of [Layers].
     StageDrawing(
@@ -112,11 +113,15 @@ public final class StageDrawing {
                         input,
                         above.elements());
         if (!options.isLesson()) {
-            drawTrafficNote(moving, input);
+            try (var _ = moving.as(ShapeKey.of("traffic"))) {
+                drawTrafficNote(moving, input);
+            }
         }
         Drawing between = moving.drawing(input.width(), above.height());
         DrawingBuilder standing = new DrawingBuilder(measure);
-        arrangement.drawHeld(standing, input, taken.with(standing));
+        try (var _ = standing.as(ShapeKey.of("held-frames"))) {
+            arrangement.drawHeld(standing, input, taken.with(standing));
+        }
         Pulsing.draw(standing, above.elements(), input, scene().pulsingEndMs());
         if (options.lit() != null) {
             ReferencedElements.of(
@@ -125,20 +130,16 @@ public final class StageDrawing {
                     .drawRings(standing);
         }
         if (phase != null) {
-            EpisodeMarks.draw(standing, above, arrangement.stations(), scene(), phase, input);
+            try (var _ = standing.as(ShapeKey.of("episode"))) {
+                EpisodeMarks.draw(standing, above, arrangement.stations(), scene(), phase, input);
+            }
         }
         Drawing onTop = standing.drawing(input.width(), above.height());
         Rest still = rest(input, measure);
-        List<Shape> shapes =
+        List<Drawing> layers =
                 options.isLesson()
-                        ? joined(still.shapes, between.shapes(), top.shapes(), onTop.shapes())
-                        : joined(
-                                below.shapes(),
-                                above.shapes(),
-                                between.shapes(),
-                                top.shapes(),
-                                onTop.shapes(),
-                                still.rings.shapes());
+                        ? List.of(still.dimmed, between, top, onTop)
+                        : List.of(below, above, between, top, onTop, still.rings);
         // Rings come first, so that the mouse still reaches the elements inside them. The buttons
         // of a card come last, because the card may be a clickable answer.
         List<DrawnElement> cards = above.elements();
@@ -150,7 +151,7 @@ public final class StageDrawing {
         return new Drawing(
                 between.width(),
                 between.height(),
-                shapes,
+                joined(layers, Drawing::shapes),
                 joined(
                         still.rings.elements(),
                         below.elements(),
@@ -158,7 +159,8 @@ public final class StageDrawing {
                         cards,
                         top.elements(),
                         onTop.elements(),
-                        buttons));
+                        buttons),
+                joined(layers, Drawing::keys));
     }
 
     /// False for a transfer of another partition while one partition is opened: that picture has no
@@ -182,7 +184,7 @@ public final class StageDrawing {
                                     ? arrangement
                                             .dimming(bright, above.elements())
                                             .apply(List.of(below, above))
-                                    : List.of());
+                                    : Drawing.EMPTY);
             rest = known;
         }
         return known;
@@ -215,6 +217,12 @@ public final class StageDrawing {
                             "Above %s records a second, no record travels in the picture.",
                             FreePlayPace.RECORDS_PER_SECOND_MAX));
         }
+    }
+
+    private static <T> List<T> joined(List<Drawing> layers, Function<Drawing, List<T>> part) {
+        List<T> all = new ArrayList<>();
+        layers.forEach(layer -> all.addAll(part.apply(layer)));
+        return Collections.unmodifiableList(all);
     }
 
     @SafeVarargs

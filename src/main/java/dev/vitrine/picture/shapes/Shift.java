@@ -6,7 +6,9 @@ import java.util.List;
 public record Shift(double dx, double dy) {
     /// @param prefix keeps the ids of the elements unique
     public void copy(Drawing from, String prefix, DrawingBuilder to) {
-        from.shapes().forEach(shape -> to.add(of(shape)));
+        for (int i = 0; i < from.shapes().size(); i++) {
+            to.add(from.keys().get(i).prefixed(prefix), of(from.shapes().get(i)));
+        }
         from.elements().forEach(each -> to.add(each.copy(prefix, of(each.bounds()))));
     }
 

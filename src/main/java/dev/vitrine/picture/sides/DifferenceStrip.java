@@ -14,6 +14,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.sides.Differences.Kind;
 import dev.vitrine.picture.sides.Differences.Row;
@@ -50,10 +51,12 @@ record DifferenceStrip(DrawingBuilder drawing, Box area, ShownNames names) {
             Differences differences,
             List<ActionLog.Done> actions,
             OptionalLong partedAtMs) {
-        drawing.add(new Shape.Plate(area, 0, GROUND, null, 0, Shape.Dash.SOLID));
-        rule(area.x(), area.right(), area.y());
-        table(sides, differences);
-        timeLine(actions, partedAtMs);
+        try (var _ = drawing.as(ShapeKey.of("differences"))) {
+            drawing.add(new Shape.Plate(area, 0, GROUND, null, 0, Shape.Dash.SOLID));
+            rule(area.x(), area.right(), area.y());
+            table(sides, differences);
+            timeLine(actions, partedAtMs);
+        }
     }
 
     private void rule(double from, double to, double y) {

@@ -18,6 +18,7 @@ import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.Shift;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
@@ -254,16 +255,18 @@ public final class SidesLayout implements DrawingSource {
                             null,
                             0,
                             Shape.Dash.SOLID));
-            drawing.label(
-                    MARGIN,
-                    end + below / 2,
-                    drawing.fit(
-                            say("Panels and console: left cluster"),
-                            input.width() / 3,
-                            TextStyle.BODY),
-                    TextStyle.BODY,
-                    Colour.MUTED,
-                    Paint.of(Colour.PANEL));
+            try (var _ = drawing.as(ShapeKey.of("panels"))) {
+                drawing.label(
+                        MARGIN,
+                        end + below / 2,
+                        drawing.fit(
+                                say("Panels and console: left cluster"),
+                                input.width() / 3,
+                                TextStyle.BODY),
+                        TextStyle.BODY,
+                        Colour.MUTED,
+                        Paint.of(Colour.PANEL));
+            }
         }
         return drawing.drawing(input.width(), end + below);
     }
@@ -294,33 +297,35 @@ public final class SidesLayout implements DrawingSource {
             double width,
             String title,
             SettingChange change) {
-        Paint ground = Paint.of(Colour.STAGE);
-        double y = top + 18;
-        double end =
-                title.isEmpty()
-                        ? x
-                        : drawing.label(
-                                        x,
-                                        y,
-                                        drawing.fit(title, width / 2, TextStyle.HEADING),
-                                        TextStyle.HEADING,
-                                        Colour.TEXT,
-                                        ground)
-                                + 10;
-        String text =
-                drawing.fit(
-                        DifferenceStrip.text(change),
-                        x + width - end - 3 * MARGIN,
-                        TextStyle.MONO_LARGE);
-        drawing.badge(
-                end,
-                y,
-                22,
-                text,
-                TextStyle.MONO_LARGE,
-                Colour.TEXT,
-                Paint.of(Colour.CARD),
-                Paint.of(Colour.ACCENT),
-                Shape.Dash.SOLID);
+        try (var _ = drawing.as(ShapeKey.of("heading " + title))) {
+            Paint ground = Paint.of(Colour.STAGE);
+            double y = top + 18;
+            double end =
+                    title.isEmpty()
+                            ? x
+                            : drawing.label(
+                                            x,
+                                            y,
+                                            drawing.fit(title, width / 2, TextStyle.HEADING),
+                                            TextStyle.HEADING,
+                                            Colour.TEXT,
+                                            ground)
+                                    + 10;
+            String text =
+                    drawing.fit(
+                            DifferenceStrip.text(change),
+                            x + width - end - 3 * MARGIN,
+                            TextStyle.MONO_LARGE);
+            drawing.badge(
+                    end,
+                    y,
+                    22,
+                    text,
+                    TextStyle.MONO_LARGE,
+                    Colour.TEXT,
+                    Paint.of(Colour.CARD),
+                    Paint.of(Colour.ACCENT),
+                    Shape.Dash.SOLID);
+        }
     }
 }

@@ -25,6 +25,9 @@ public final class Owners {
     /// row.
     private final Map<Subject, List<Box>> things = new LinkedHashMap<>();
 
+    /// The logs that span several brokers, in a narrow grid.
+    private final List<Box> wideLogs;
+
     /// Whether partitions are rows that reach into the frames of the groups.
     private final boolean hasRows;
 
@@ -36,6 +39,11 @@ public final class Owners {
                 elements.stream()
                         .filter(each -> each.value() instanceof Row)
                         .map(each -> acrossStage(each.bounds()))
+                        .toList();
+        wideLogs =
+                elements.stream()
+                        .filter(each -> each.role() == Role.PARTITION)
+                        .map(DrawnElement::bounds)
                         .toList();
         hasRows =
                 elements.stream()
@@ -108,7 +116,26 @@ public final class Owners {
     /// The subject that a sign with these bounds would wrongly seem to belong to; empty if its
     /// owner is nearest.
     public Optional<Subject> mistakenFor(SignMeaning sign, Box place) {
-        List<Subject> own = ownersOf(sign).stream().filter(things::containsKey).toList();
+        return mistakenFor(ownersOf(sign), place);
+    }
+
+    /// Like [#mistakenFor(SignMeaning, Box)], for a label whose key names its owner. A replica's
+    /// label must stand in its row, and at its broker or on the row's wide log.
+    Optional<Subject> mistakenFor(Subject owner, Box place) {
+        if (!(owner instanceof Subject.OfReplica replica)) {
+            return mistakenFor(List.of(owner), place);
+        }
+        boolean isOnWideLog =
+                wideLogs.stream().anyMatch(log -> log.contains(place.centreX(), place.centreY()));
+        return mistakenFor(partitionOf(replica), place)
+                .or(() ->
+                        isOnWideLog
+                                ? Optional.empty()
+                                : mistakenFor(new Subject.OfNode(replica.node()), place));
+    }
+
+    private Optional<Subject> mistakenFor(List<Subject> owners, Box place) {
+        List<Subject> own = owners.stream().filter(things::containsKey).toList();
         if (own.isEmpty()) {
             return Optional.empty();
         }

@@ -12,6 +12,7 @@ import dev.vitrine.picture.shapes.DrawnElement.Role;
 import dev.vitrine.picture.shapes.LayoutFaults;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -152,13 +154,47 @@ public final class StageMeasure {
                 }
                 owners.mistakenFor(meaning, sign.bounds())
                         .filter(_ -> !hasLine(sign, meaning) && !isOnAWire(sign, meaning))
-                        .ifPresent(other ->
-                                faults.add(
-                                        "'%s' seems to belong to %s"
-                                                .formatted(sign.text(), Target.nameOf(other))));
+                        .ifPresent(other -> faults.add(seemsToBelong(sign.text(), other)));
+            }
+        });
+        Set<String> ofSigns = signs().map(DrawnElement::text).collect(Collectors.toSet());
+        keyed().forEach((label, key) -> {
+            if (key.owner() != null && !ofSigns.contains(label.text())) {
+                owners.mistakenFor(key.owner(), label.box())
+                        .ifPresent(other -> faults.add(seemsToBelong(label.text(), other)));
             }
         });
         return faults;
+    }
+
+    private static String seemsToBelong(String text, Subject other) {
+        return "'%s' seems to belong to %s%s"
+                .formatted(
+                        text,
+                        other instanceof Subject.OfNode ? "broker " : "",
+                        Target.nameOf(other));
+    }
+
+    /// The texts whose key does not say what they are a part of. That is a bug in a layout, which
+    /// an author cannot mend.
+    public List<String> withoutOwner() {
+        return keyed().entrySet().stream()
+                .filter(each -> each.getValue().id().isEmpty())
+                .map(each -> each.getKey().text())
+                .toList();
+    }
+
+    /// Each text with its key; empty for a drawing without keys.
+    private Map<Shape.Label, ShapeKey> keyed() {
+        Map<Shape.Label, ShapeKey> all = new LinkedHashMap<>();
+        for (int i = 0; i < drawing.keys().size(); i++) {
+            for (Shape shape : LayoutFaults.flat(drawing.shapes().subList(i, i + 1))) {
+                if (shape instanceof Shape.Label label) {
+                    all.put(label, drawing.keys().get(i));
+                }
+            }
+        }
+        return all;
     }
 
     /// Whether an arrow or the line of a callout joins a sign to its subject.

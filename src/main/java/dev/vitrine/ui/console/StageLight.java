@@ -21,9 +21,11 @@ import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Highlights a value of a tool's output on the stage: draws rings around its subjects, and shows a
 /// sentence that explains it.
@@ -76,20 +78,67 @@ public final class StageLight {
 
     private static Drawing withRings(Drawing drawing, List<OutputValue> values) {
         List<Shape> shapes = new ArrayList<>(drawing.shapes());
-        for (DrawnElement element :
+        List<Box> rings =
                 values.stream()
                         .flatMap(value ->
                                 withoutCrossedLabels(
                                         elementsToRing(value, drawing.elements()), drawing)
                                         .stream())
                         .distinct()
-                        .toList()) {
-            Box ring = ring(element, drawing);
-            Paint paint = Paint.of(Colour.ACCENT);
+                        .map(each -> ring(each, drawing))
+                        .toList();
+        Paint paint = Paint.of(Colour.ACCENT);
+        for (Box ring : apart(rings, drawing.labels().stream().map(Shape.Label::box).toList())) {
             shapes.add(
                     new Shape.Plate(ring, RING_RADIUS, null, paint, RING_WIDTH, Shape.Dash.SOLID));
         }
         return new Drawing(drawing.width(), drawing.height(), shapes, drawing.elements());
+    }
+
+    /// Shortens rings that cross each other, on the side where that costs least. A ring keeps all
+    /// of its labels.
+    static List<Box> apart(List<Box> rings, List<Box> labels) {
+        List<Box> all = new ArrayList<>(rings);
+        for (int i = 0; i < all.size(); i++) {
+            for (int j = 0; j < all.size(); j++) {
+                Box ring = all.get(i);
+                Box other = all.get(j).inset(-RING_GAP);
+                if (ring.overlaps(all.get(j))
+                        && !ring.contains(all.get(j))
+                        && !other.contains(ring)) {
+                    List<Box> own = labels.stream().filter(ring::contains).toList();
+                    all.set(
+                            i,
+                            Stream.of(
+                                            new Box(
+                                                    ring.x(),
+                                                    ring.y(),
+                                                    ring.width(),
+                                                    other.y() - ring.y()),
+                                            new Box(
+                                                    ring.x(),
+                                                    other.bottom(),
+                                                    ring.width(),
+                                                    ring.bottom() - other.bottom()),
+                                            new Box(
+                                                    ring.x(),
+                                                    ring.y(),
+                                                    other.x() - ring.x(),
+                                                    ring.height()),
+                                            new Box(
+                                                    other.right(),
+                                                    ring.y(),
+                                                    ring.right() - other.right(),
+                                                    ring.height()))
+                                    .filter(rest ->
+                                            rest.area() > ring.area() / 2
+                                                    && own.stream().allMatch(rest::contains))
+                                    .max(Comparator.comparingDouble(Box::area))
+                                    .orElse(ring));
+                }
+            }
+        }
+        return all;
     }
 
     /// Drops the signs whose ring would cross a label. Returns all elements if none would remain.

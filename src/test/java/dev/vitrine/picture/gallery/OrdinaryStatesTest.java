@@ -108,6 +108,9 @@ final class OrdinaryStatesTest {
             DrawingFile.save(drawing, Path.of("target", "states", name + ".png"));
         }
         List<String> faults = new ArrayList<>(new StageMeasure(drawing).faults());
+        new StageMeasure(drawing)
+                .withoutOwner()
+                .forEach(each -> faults.add("has no owner: " + each));
         new Missing(drawing, state.snapshot())
                 .all()
                 .forEach(each -> faults.add("neither drawn nor counted: " + each));

@@ -2,6 +2,7 @@ package dev.vitrine.picture.signs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
@@ -9,6 +10,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,35 @@ class StageMeasureTest {
         drawing.pill(100, 50, "stored", Colour.TEXT, false);
 
         assertThat(measure().faults()).isEmpty();
+    }
+
+    @Test
+    void aTextWithoutAKeyHasNoOwner() {
+        write(0, "stored");
+        try (var _ = drawing.as(ShapeKey.of("legend"))) {
+            write(100, "leader");
+        }
+        assertThat(measure().withoutOwner()).containsExactly("stored");
+    }
+
+    @Test
+    void aLabelOfALayoutStandsAtAnotherBroker() {
+        for (int node = 1; node <= 2; node++) {
+            drawing.add(
+                    new DrawnElement(
+                            "broker-" + node,
+                            DrawnElement.Role.BROKER,
+                            "",
+                            "",
+                            "",
+                            new Box(100 * (node - 1), 0, 90, 100),
+                            new Subject.OfNode(node)));
+        }
+        try (var _ = drawing.as(ShapeKey.ofNode(1, ""))) {
+            write(10, "runs");
+            write(110, "dead");
+        }
+        assertThat(measure().faults()).containsExactly("'dead' seems to belong to broker 2");
     }
 
     private static StageMeasure brokersAt(double... tops) {

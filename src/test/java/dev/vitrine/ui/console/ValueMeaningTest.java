@@ -108,4 +108,16 @@ final class ValueMeaningTest {
             assertThat(StageLight.elementsToRing(alone, stage)).isEmpty();
         }
     }
+
+    @Test
+    void ringsThatWouldCrossKeepADistanceAndTheirLabels() {
+        List<Box> labels = List.of(new Box(20, 62, 20, 12), new Box(110, 20, 30, 12));
+
+        List<Box> rings =
+                StageLight.apart(List.of(new Box(0, 60, 110, 40), new Box(95, 0, 50, 68)), labels);
+
+        assertThat(rings.getFirst().inset(-2).overlaps(rings.getLast())).isFalse();
+        assertThat(rings.getFirst().contains(labels.getFirst())).isTrue();
+        assertThat(rings.getLast().contains(labels.getLast())).isTrue();
+    }
 }

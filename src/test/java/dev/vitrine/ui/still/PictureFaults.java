@@ -1,6 +1,7 @@
 package dev.vitrine.ui.still;
 
 import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.signs.StageMeasure;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +26,7 @@ public final class PictureFaults implements ReferenceCheck.Listener {
     @Override
     public void drawn(Drawing stage) {
         stage.labels().forEach(label -> texts.add(label.text()));
+        new StageMeasure(stage).withoutOwner().forEach(text -> all.add("has no owner: " + text));
     }
 
     public List<String> all() {

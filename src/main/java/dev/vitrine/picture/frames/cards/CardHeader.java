@@ -181,7 +181,8 @@ public final class CardHeader {
 
     /// @return the x at which the free space of the second line starts
     public double draw() {
-        try (var _ = drawing.as(ShapeKey.of("header-" + node.id()))) {
+        try (var _ =
+                drawing.as(ShapeKey.of("header-" + node.id(), new Subject.OfNode(node.id())))) {
             return drawLines();
         }
     }

@@ -14,6 +14,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Route;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TakenPlaces;
 
@@ -81,7 +82,10 @@ public final class CopyLines {
     public static void draw(
             DrawingBuilder drawing, StageScene scene, StageGeometry geometry, TakenPlaces taken) {
         if (areDrawn(scene, geometry)) {
-            new CopyLines(drawing, Replication.ofOnly(scene).orElseThrow(), geometry, taken).draw();
+            try (var _ = drawing.as(ShapeKey.of("copy-lines"))) {
+                new CopyLines(drawing, Replication.ofOnly(scene).orElseThrow(), geometry, taken)
+                        .draw();
+            }
         }
     }
 

@@ -12,6 +12,7 @@ import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Place;
 import dev.vitrine.picture.signs.Placer;
@@ -62,9 +63,12 @@ public final class InSyncFrame {
             BrokerCards brokers,
             Placer placer) {
         if (scene.allows(Sign.ISR)) {
-            Replication.ofOnly(scene)
-                    .ifPresent(only ->
-                            new InSyncFrame(only, geometry, brokers, placer).draw(below, above));
+            try (var _ = above.as(ShapeKey.of("in-sync"))) {
+                Replication.ofOnly(scene)
+                        .ifPresent(only ->
+                                new InSyncFrame(only, geometry, brokers, placer)
+                                        .draw(below, above));
+            }
         }
     }
 

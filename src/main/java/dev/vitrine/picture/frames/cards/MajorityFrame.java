@@ -16,6 +16,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 
 import java.util.List;
@@ -37,11 +38,16 @@ public record MajorityFrame(DrawingBuilder drawing, StageScene scene, Highlight 
             return;
         }
 
-        frame(strip.frame());
-        for (int i = 0; i < controllers.size(); i++) {
-            card(controllers.get(i), strip.card(i), strip.hasTwoLines());
+        try (var _ = drawing.as(ShapeKey.of("controllers"))) {
+            frame(strip.frame());
+            for (int i = 0; i < controllers.size(); i++) {
+                NodeView node = controllers.get(i);
+                try (var _ = drawing.as(ShapeKey.ofNode(node.id(), scene.stateOf(node)))) {
+                    card(node, strip.card(i), strip.hasTwoLines());
+                }
+            }
+            WaitingChanges.request(drawing, scene, strip.request());
         }
-        WaitingChanges.request(drawing, scene, strip.request());
     }
 
     private void frame(Box frame) {

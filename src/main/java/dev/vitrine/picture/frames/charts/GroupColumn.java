@@ -28,6 +28,7 @@ import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.marks.LinesAroundLog;
@@ -71,6 +72,12 @@ record GroupColumn(
 
     /// @param indent the width to leave free at the left of the lanes
     void draw(Box box, List<TopicPartition> ids, double indent) {
+        try (var _ = drawing.as(ShapeKey.ofGroup(name))) {
+            drawColumn(box, ids, indent);
+        }
+    }
+
+    private void drawColumn(Box box, List<TopicPartition> ids, double indent) {
         Colour colour = group == null ? Colour.MUTED : ClientColours.of(group).text();
         boolean rebalances = group != null && group.state().isRebalancing();
         Paint edge = Paint.of(rebalances ? Colour.WARNING : colour);

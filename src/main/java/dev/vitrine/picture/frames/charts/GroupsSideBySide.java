@@ -24,7 +24,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
-import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
 
@@ -166,8 +166,8 @@ public final class GroupsSideBySide {
         // visible ring.
         List<DrawnElement> all = new ArrayList<>(rings.drawing(input.width(), whole).elements());
         all.addAll(elements);
-        List<Shape> shapes = drawing.drawing(input.width(), whole).shapes();
-        return new Drawing(input.width(), whole, shapes, List.copyOf(all));
+        Drawing drawn = drawing.drawing(input.width(), whole);
+        return new Drawing(input.width(), whole, drawn.shapes(), List.copyOf(all), drawn.keys());
     }
 
     /// Draws the groups as columns that share the partition labels.
@@ -214,7 +214,10 @@ public final class GroupsSideBySide {
             List<TopicPartition> ids, double x, double top, double pitch, Colour on) {
         for (int i = 0; i < ids.size(); i++) {
             double y = top + GroupColumn.ABOVE + (i + 0.5) * pitch - 1;
-            drawing.label(x, y, ids.get(i).toString(), TextStyle.NAME, Colour.TEXT, Paint.of(on));
+            try (var _ = drawing.as(ShapeKey.ofRow("name", ids.get(i)))) {
+                drawing.label(
+                        x, y, ids.get(i).toString(), TextStyle.NAME, Colour.TEXT, Paint.of(on));
+            }
         }
     }
 

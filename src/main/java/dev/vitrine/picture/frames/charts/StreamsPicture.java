@@ -29,6 +29,7 @@ import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
@@ -141,7 +142,10 @@ public final class StreamsPicture {
     }
 
     public Drawing draw() {
-        double whole = Math.max(input.height(), (scene.isNarrow() ? stacked() : inARow()) + 2);
+        double whole;
+        try (var _ = drawing.as(ShapeKey.of("streams"))) {
+            whole = Math.max(input.height(), (scene.isNarrow() ? stacked() : inARow()) + 2);
+        }
         List<DrawnElement> elements = drawing.drawing(input.width(), whole).elements();
         Pulsing.draw(drawing, elements, input, scene.pulsingEndMs());
         Reference lit = scene.options().lit();

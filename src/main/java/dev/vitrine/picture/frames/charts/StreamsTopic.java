@@ -22,6 +22,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 
@@ -43,25 +44,27 @@ record StreamsTopic(
 
     /// @param purpose what the topic is for, in plain words
     void draw(Box box, String name, String title, String purpose) {
-        TopicView topic = scene.snapshot().topic(name);
-        Shape.Dash dash = topic == null ? Shape.Dash.DASHED : Shape.Dash.SOLID;
-        Colour edge = topic == null ? Colour.FAINT : Colour.CARD_BORDER;
-        drawing.add(new Shape.Plate(box, ClientCard.RADIUS, CARD, Paint.of(edge), 1, dash));
-        List<Subject> about = List.of(new Subject.OfTopic(name));
-        drawing.sign("topic-" + name, name, box, SignMeaning.ofThing(Colour.TEXT, about));
-        line(box, 18, title, TextStyle.HEADING, Colour.TEXT);
-        if (topic == null) {
-            line(box, 36, say("not here yet"), TextStyle.BODY, Colour.MUTED);
-            return;
-        }
-        line(box, 36, purpose, TextStyle.NAME, Colour.TEXT);
-        line(box, 52, say("in Kafka: %s", name), TextStyle.BODY, Colour.MUTED);
-        List<PartitionView> rows = topic.partitions().stream().limit(ROWS_MAX).toList();
-        double pitch = Math.floor((box.height() - HEAD - 4) / Math.max(1, rows.size()));
-        for (int i = 0; i < rows.size(); i++) {
-            double y = box.y() + HEAD + i * pitch;
-            double height = Math.clamp(pitch - 6, 1, CELL_MAX);
-            row(rows.get(i), new Box(box.x() + PADDING, y, box.width() - 2 * PADDING, height));
+        try (var _ = drawing.as(ShapeKey.of("topic-" + name))) {
+            TopicView topic = scene.snapshot().topic(name);
+            Shape.Dash dash = topic == null ? Shape.Dash.DASHED : Shape.Dash.SOLID;
+            Colour edge = topic == null ? Colour.FAINT : Colour.CARD_BORDER;
+            drawing.add(new Shape.Plate(box, ClientCard.RADIUS, CARD, Paint.of(edge), 1, dash));
+            List<Subject> about = List.of(new Subject.OfTopic(name));
+            drawing.sign("topic-" + name, name, box, SignMeaning.ofThing(Colour.TEXT, about));
+            line(box, 18, title, TextStyle.HEADING, Colour.TEXT);
+            if (topic == null) {
+                line(box, 36, say("not here yet"), TextStyle.BODY, Colour.MUTED);
+                return;
+            }
+            line(box, 36, purpose, TextStyle.NAME, Colour.TEXT);
+            line(box, 52, say("in Kafka: %s", name), TextStyle.BODY, Colour.MUTED);
+            List<PartitionView> rows = topic.partitions().stream().limit(ROWS_MAX).toList();
+            double pitch = Math.floor((box.height() - HEAD - 4) / Math.max(1, rows.size()));
+            for (int i = 0; i < rows.size(); i++) {
+                double y = box.y() + HEAD + i * pitch;
+                double height = Math.clamp(pitch - 6, 1, CELL_MAX);
+                row(rows.get(i), new Box(box.x() + PADDING, y, box.width() - 2 * PADDING, height));
+            }
         }
     }
 

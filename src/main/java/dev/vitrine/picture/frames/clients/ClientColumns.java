@@ -24,6 +24,8 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.Paint;
+import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Place;
@@ -515,9 +517,11 @@ public final class ClientColumns {
             double y) {
         String more = "+ " + say("%s more", NumberFormats.grouped(count));
         Colour colour = scene.isExplored() ? Colour.ACCENT : Colour.MUTED;
-        double end = drawing.label(x, y, more, TextStyle.SMALL, colour, Paint.of(Colour.STAGE));
+        Shape.Label label =
+                drawing.line(x, y, more, TextStyle.SMALL, Paint.of(colour), Paint.of(Colour.STAGE));
+        drawing.add(ShapeKey.of(id), label);
         if (scene.isExplored()) {
-            Box box = new Box(x, y - 8, end - x, 16);
+            Box box = new Box(x, y - 8, label.box().width(), 16);
             String tip = say("Choose one of those that have no room");
             drawing.add(
                     new DrawnElement(id, DrawnElement.Role.BUTTON, more, "", tip, box)

@@ -12,6 +12,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,12 @@ public sealed interface ColumnItem
         @Override
         public void draw(
                 DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
+            try (var _ = drawing.as(ShapeKey.of("empty " + words))) {
+                draw(drawing, box);
+            }
+        }
+
+        private void draw(DrawingBuilder drawing, Box box) {
             Paint ground = Paint.of(Colour.STAGE);
             Paint edge = Paint.of(Colour.CARD_BORDER);
             drawing.add(

@@ -17,6 +17,7 @@ import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 
@@ -111,31 +112,37 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
 
     @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
-        Paint edge = Paint.of(Colour.MUTED);
-        Box above = above(places);
-        if (above != null && above.bottom() < box.y()) {
-            drawing.add(
-                    new Shape.Line(
-                            box.right() - 2 * PADDING,
-                            above.bottom(),
-                            box.right() - 2 * PADDING,
-                            box.y(),
-                            2,
-                            edge));
+        try (var _ = drawing.as(ShapeKey.of("database-" + client.name()))) {
+            Paint edge = Paint.of(Colour.MUTED);
+            Box above = above(places);
+            if (above != null && above.bottom() < box.y()) {
+                drawing.add(
+                        new Shape.Line(
+                                box.right() - 2 * PADDING,
+                                above.bottom(),
+                                box.right() - 2 * PADDING,
+                                box.y(),
+                                2,
+                                edge));
+            }
+            Paint ground = Paint.of(Colour.CARD);
+            drawing.add(new Shape.Plate(box, RADIUS, ground, edge, 2, Shape.Dash.SOLID));
+            Box inner = box.inset(PADDING);
+            CardPart.drawAll(drawing, parts, inner.x(), inner.y(), inner.width(), ground);
+            String text =
+                    String.join(
+                            "\n",
+                            parts.stream()
+                                    .map(CardPart::text)
+                                    .filter(it -> !it.isEmpty())
+                                    .toList());
+            drawing.sign(
+                    "database-" + client.name(),
+                    text,
+                    box,
+                    SignMeaning.of(
+                            Sign.DATABASE, Colour.TEXT, new Subject.OfClient(client.name())));
         }
-        Paint ground = Paint.of(Colour.CARD);
-        drawing.add(new Shape.Plate(box, RADIUS, ground, edge, 2, Shape.Dash.SOLID));
-        Box inner = box.inset(PADDING);
-        CardPart.drawAll(drawing, parts, inner.x(), inner.y(), inner.width(), ground);
-        String text =
-                String.join(
-                        "\n",
-                        parts.stream().map(CardPart::text).filter(it -> !it.isEmpty()).toList());
-        drawing.sign(
-                "database-" + client.name(),
-                text,
-                box,
-                SignMeaning.of(Sign.DATABASE, Colour.TEXT, new Subject.OfClient(client.name())));
     }
 
     /// The bounds of the client's card, or of its group's frame if that ends lower; null if neither

@@ -18,6 +18,7 @@ import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.words.LagText;
@@ -83,6 +84,12 @@ record LagChart(GroupView group, String name) implements ColumnItem {
 
     @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
+        try (var _ = drawing.as(ShapeKey.ofGroup(group.name()).part("lag"))) {
+            draw(drawing, box);
+        }
+    }
+
+    private void draw(DrawingBuilder drawing, Box box) {
         Colour colour = ClientColours.colour(group);
         Paint ground = Paint.of(Colour.CARD);
         drawing.add(new Shape.Plate(box, RADIUS, ground, Paint.of(colour), 1, Shape.Dash.SOLID));

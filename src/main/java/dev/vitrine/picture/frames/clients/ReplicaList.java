@@ -18,6 +18,7 @@ import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note;
@@ -89,19 +90,25 @@ public record ReplicaList(TopicPartition id, Colour colour, List<CardPart> parts
 
     @Override
     public void draw(DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
-        Paint ground = Paint.mix(colour, 0.05, Colour.CARD);
-        drawing.add(new Shape.Plate(box, SPACING, ground, Paint.of(colour), 1, Shape.Dash.SOLID));
-        Box inner = box.inset(PADDING);
-        CardPart.drawAll(drawing, parts, inner.x(), inner.y(), inner.width(), ground);
-        String text =
-                String.join(
-                        "\n",
-                        parts.stream().map(CardPart::text).filter(it -> !it.isEmpty()).toList());
-        drawing.sign(
-                "replica-list-" + id,
-                text,
-                box,
-                SignMeaning.of(Sign.REPLICA_LIST, colour, subject(id)));
+        try (var _ = drawing.as(ShapeKey.of("replica-list-" + id))) {
+            Paint ground = Paint.mix(colour, 0.05, Colour.CARD);
+            drawing.add(
+                    new Shape.Plate(box, SPACING, ground, Paint.of(colour), 1, Shape.Dash.SOLID));
+            Box inner = box.inset(PADDING);
+            CardPart.drawAll(drawing, parts, inner.x(), inner.y(), inner.width(), ground);
+            String text =
+                    String.join(
+                            "\n",
+                            parts.stream()
+                                    .map(CardPart::text)
+                                    .filter(it -> !it.isEmpty())
+                                    .toList());
+            drawing.sign(
+                    "replica-list-" + id,
+                    text,
+                    box,
+                    SignMeaning.of(Sign.REPLICA_LIST, colour, subject(id)));
+        }
     }
 
     private record Words(String text, Colour colour) {}

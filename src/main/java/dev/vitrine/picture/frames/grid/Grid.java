@@ -51,7 +51,7 @@ public record Grid(
     public RowWindows draw() {
         as("racks", this::racks);
         if (model.joinsBrokers()) {
-            sharedColumn();
+            as("brokers", this::sharedColumn);
         } else {
             frame.brokers().forEach(this::column);
         }
@@ -67,10 +67,14 @@ public record Grid(
         }
         frame.rows()
                 .forEach(row ->
-                        as("copies-" + row.partition().id(), () -> new CopyWires(this).draw(row)));
+                        as(
+                                ShapeKey.ofRow("copies", row.partition().id()),
+                                () -> new CopyWires(this).draw(row)));
         frame.rows()
-                .forEach(
-                        row -> as("pile-" + row.partition().id(), () -> new Piles(this).draw(row)));
+                .forEach(row ->
+                        as(
+                                ShapeKey.ofRow("pile", row.partition().id()),
+                                () -> new Piles(this).draw(row)));
         if (model.hasNetwork()) {
             as("network", new BrokerNetwork(this)::draw);
         }
@@ -86,7 +90,7 @@ public record Grid(
     }
 
     /// Gives a key to the shapes of both layers.
-    private void as(ShapeKey key, Runnable draw) {
+    void as(ShapeKey key, Runnable draw) {
         try (var _ = below.as(key);
                 var _ = above().as(key)) {
             draw.run();
@@ -136,7 +140,16 @@ public record Grid(
         if (model.topics().isEmpty() && above().width(empty, TextStyle.SMALL) <= inner.width()) {
             double y = frame.rowsTop() + GridFrame.GAP + TextStyle.SMALL.height() / 2;
             Colour colour = node.isUp() ? Colour.MUTED : Colour.DEAD_TEXT;
-            above().label(inner.x(), y, empty, TextStyle.SMALL, colour, ground(node));
+            as(
+                    ShapeKey.of("empty-" + node.id(), new Subject.OfNode(node.id())),
+                    () ->
+                            above().label(
+                                            inner.x(),
+                                            y,
+                                            empty,
+                                            TextStyle.SMALL,
+                                            colour,
+                                            ground(node)));
         }
     }
 

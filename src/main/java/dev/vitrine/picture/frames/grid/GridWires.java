@@ -267,7 +267,7 @@ public final class GridWires implements Routes {
             ReplicaView log = row.partition().log(wire.node());
             Box goal = log == null || log.logEndOffset() == 0 ? cells : last(row, wire.node(), 0);
             placer.addLast(() ->
-                    new WireEnd(placer.taken(), turn, goal, cells)
+                    new WireEnd(placer.taken(), turn, goal)
                             .parts()
                             .forEach(
                                     part -> drawing.add(key.part("end"), path(part, paint, dash))));

@@ -7,6 +7,7 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.grid.GridGroup.Assignment;
 import dev.vitrine.picture.frames.grid.GridGroup.Member;
 import dev.vitrine.picture.frames.parts.CardPart;
@@ -118,7 +119,10 @@ final class GroupColumns {
             try (var _ =
                     drawing.as(
                             owner == null
-                                    ? new ShapeKey("unowned-" + group.name(), rows)
+                                    ? new ShapeKey(
+                                            "unowned-" + group.name(),
+                                            rows,
+                                            new Subject.OfGroup(group.name()))
                                     : keyOf(owner, rows))) {
                 run(place, run);
             }
@@ -132,9 +136,7 @@ final class GroupColumns {
     /// @param place a text that identifies the card's position
     private ShapeKey keyOf(Member member, String place) {
         int before = cards.getOrDefault(member.element().id(), 0);
-        return ShapeKey.ofClient(
-                before == 0 ? member.name() : member.name() + " " + before,
-                place + " " + member.look());
+        return ShapeKey.ofClient(member.name(), place + " " + member.look()).numbered(before);
     }
 
     private PartState stateOf(GridGroup group) {

@@ -12,6 +12,7 @@ import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TakenPlaces;
 
 import java.util.Collections;
@@ -33,7 +34,9 @@ public record HeldOnLanes(
             if (lane != null
                     && each.kind() == Exchange.Kind.ANSWER_HELD
                     && each.partitions().equals(List.of(id))) {
-                answer(each, lane);
+                try (var _ = drawing.as(ShapeKey.ofRow("held-answer", id))) {
+                    answer(each, lane);
+                }
             }
             if (lane == null
                     || !each.kind().stopsRequest()
@@ -55,7 +58,9 @@ public record HeldOnLanes(
                                     drawing, names, delivery.records(), lane.width() - SPACING);
             double x = barX - SPACING / 2 - strip.width();
             if (x >= lane.x() - SPACING && taken.hasNoText(lane)) {
-                strip.draw(drawing, palette, x, lane.centreY(), scene.hue(id), true);
+                try (var _ = drawing.as(ShapeKey.ofRow("held", id))) {
+                    strip.draw(drawing, palette, x, lane.centreY(), scene.hue(id), true);
+                }
                 LineMarks.bar(
                         drawing,
                         LineMarks.barAt(barX, lane.centreY(), lane.height() + SPACING),

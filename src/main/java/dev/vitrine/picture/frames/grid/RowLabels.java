@@ -16,6 +16,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Owners;
@@ -49,8 +50,12 @@ record RowLabels(Grid grid) {
                 if (row.isFolded()) {
                     folded(row);
                 } else {
-                    extent(row);
-                    name(row);
+                    grid.as(
+                            ShapeKey.ofRow("name", row.partition().id()),
+                            () -> {
+                                extent(row);
+                                name(row);
+                            });
                 }
             }
         }

@@ -7,13 +7,12 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Routes a producer's wire from its lane to the end of a log. The route avoids flags and labels.
-/// It never ends at an older record, because a producer only appends.
+/// Routes a producer's wire from its lane to the end of a log. The route passes between labels, or
+/// else behind them. It never ends at an older record, because a producer only appends.
 ///
 /// @param turn the point of the lane at the last record
 /// @param goal the bounds of the last record, or the frame of an empty log
-/// @param cells the bounds of the whole log
-record WireEnd(TakenPlaces taken, Point turn, Box goal, Box cells) {
+record WireEnd(TakenPlaces taken, Point turn, Box goal) {
     private static final double STEP = 3;
 
     /// Keeps the wire apart from a pole or a frame at the last record.
@@ -32,20 +31,7 @@ record WireEnd(TakenPlaces taken, Point turn, Box goal, Box cells) {
                                 .toList());
             }
         }
-        double side = goal.right() + SPACING;
-        // If a label follows the last record, the wire can pass above that label.
-        for (double y : List.of(goal.centreY(), goal.y() + STEP)) {
-            for (double x = side; x <= cells.right() + SPACING; x += STEP) {
-                if (isOpen(x) && taken.hasOnlyLines(Box.around(side, y, x, y, 1))) {
-                    return List.of(
-                            List.of(
-                                    turn,
-                                    new Point(x, turn.y()),
-                                    new Point(x, y),
-                                    new Point(goal.right(), y)));
-                }
-            }
-        }
+        // A route around the label would look like a frame.
         return routeBehindLabels(turn.y(), goal.y());
     }
 

@@ -15,6 +15,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Route;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.signs.Placer;
 
 import org.jspecify.annotations.Nullable;
@@ -89,7 +90,9 @@ record WireMarks(
                 && pill.right() <= frame.allBrokers().x()
                 && placer.taken().hasNoText(pill)
                 && written.add(row.partition().id().topic() + " " + text)) {
-            drawing.pill(pill.centreX(), y, text, error.textColour(), true);
+            try (var _ = drawing.as(ShapeKey.ofRow("refusal", row.partition().id()))) {
+                drawing.pill(pill.centreX(), y, text, error.textColour(), true);
+            }
         }
     }
 

@@ -14,6 +14,7 @@ import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Note;
@@ -62,7 +63,9 @@ public record Countdown(
                             Optional<Box> free =
                                     placer.find(place, width, DrawingBuilder.PILL_HEIGHT);
                             if (free.isPresent()) {
-                                draw(drawing, free.get(), List.of(text));
+                                try (var _ = drawing.as(ShapeKey.of(id))) {
+                                    draw(drawing, free.get(), List.of(text));
+                                }
                                 return;
                             }
                         }

@@ -11,6 +11,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.List;
@@ -39,36 +40,46 @@ public record Legend(DrawingBuilder drawing, Palette palette, Box box) {
 
     /// Draws the legend for logs: the styles of cells, and the high watermark.
     public void ofLogs() {
-        List<Entry> entries =
-                List.of(
-                        Entry.of(Shape.Look.SOLID, 1, say(ReplicaWords.LEADS)),
-                        Entry.of(Shape.Look.SOLID, palette.paleShare(), say(ReplicaWords.FOLLOWS)),
-                        Entry.of(Shape.Look.OPEN, 1, say(ReplicaWords.NOT_READABLE)),
-                        Entry.of(Shape.Look.HATCHED, 0.75, say(ReplicaWords.OUT_OF_SYNC)));
-        double last = WATERMARK + TEXT_GAP + width(say(WATERMARK_WORDS));
-        List<Entry> fitting = fitting(entries, last + 2);
-        if (fitting.size() < FIRST) {
-            draw(fitting(entries, -GAP), -GAP, CELL_HEIGHT);
-            return;
+        try (var _ = drawing.as(ShapeKey.of("legend-of-logs"))) {
+            List<Entry> entries =
+                    List.of(
+                            Entry.of(Shape.Look.SOLID, 1, say(ReplicaWords.LEADS)),
+                            Entry.of(
+                                    Shape.Look.SOLID,
+                                    palette.paleShare(),
+                                    say(ReplicaWords.FOLLOWS)),
+                            Entry.of(Shape.Look.OPEN, 1, say(ReplicaWords.NOT_READABLE)),
+                            Entry.of(Shape.Look.HATCHED, 0.75, say(ReplicaWords.OUT_OF_SYNC)));
+            double last = WATERMARK + TEXT_GAP + width(say(WATERMARK_WORDS));
+            List<Entry> fitting = fitting(entries, last + 2);
+            if (fitting.size() < FIRST) {
+                draw(fitting(entries, -GAP), -GAP, CELL_HEIGHT);
+                return;
+            }
+            double x = draw(fitting, last + 2, CELL_HEIGHT);
+            double y = box.centreY();
+            double lineX = Math.round(x) + 1;
+            drawing.add(LogMark.HIGH_WATERMARK.line(lineX, y - 8, y + 8));
+            text(x + WATERMARK + TEXT_GAP, y, say(WATERMARK_WORDS));
         }
-        double x = draw(fitting, last + 2, CELL_HEIGHT);
-        double y = box.centreY();
-        double lineX = Math.round(x) + 1;
-        drawing.add(LogMark.HIGH_WATERMARK.line(lineX, y - 8, y + 8));
-        text(x + WATERMARK + TEXT_GAP, y, say(WATERMARK_WORDS));
     }
 
     /// Draws the legend for low rows: leader, follower and out of sync.
     public void ofReplicas() {
-        List<Entry> entries =
-                List.of(
-                        Entry.of(Shape.Look.SOLID, 1, say(ReplicaWords.LEADS)),
-                        Entry.of(Shape.Look.SOLID, palette.paleShare(), say(ReplicaWords.FOLLOWS)),
-                        new Entry(
-                                Shape.Look.OPEN,
-                                Paint.of(Colour.WARNING),
-                                say(ReplicaWords.OUT_OF_SYNC)));
-        draw(fitting(entries, -GAP), -GAP, CELL_HEIGHT);
+        try (var _ = drawing.as(ShapeKey.of("legend-of-replicas"))) {
+            List<Entry> entries =
+                    List.of(
+                            Entry.of(Shape.Look.SOLID, 1, say(ReplicaWords.LEADS)),
+                            Entry.of(
+                                    Shape.Look.SOLID,
+                                    palette.paleShare(),
+                                    say(ReplicaWords.FOLLOWS)),
+                            new Entry(
+                                    Shape.Look.OPEN,
+                                    Paint.of(Colour.WARNING),
+                                    say(ReplicaWords.OUT_OF_SYNC)));
+            draw(fitting(entries, -GAP), -GAP, CELL_HEIGHT);
+        }
     }
 
     /// The leading entries that fit into the box.

@@ -12,6 +12,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.LinkedHashMap;
@@ -39,6 +40,12 @@ public final class TurnButtons {
     /// Draws the buttons centred in `place`. If there are none, names the omitted topics there
     /// instead.
     public static void draw(DrawingBuilder drawing, StageScene scene, OnCards own, Box place) {
+        try (var _ = drawing.as(ShapeKey.of("turn"))) {
+            drawLine(drawing, scene, own, place);
+        }
+    }
+
+    private static void drawLine(DrawingBuilder drawing, StageScene scene, OnCards own, Box place) {
         if (!areDrawn(scene, own)) {
             if (own != OnCards.NONE) {
                 scene.leftOut().draw(drawing, place, scene.snapshot());

@@ -4,6 +4,7 @@ import dev.vitrine.picture.frames.parts.WrappedPill;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.signs.Note;
 
@@ -28,11 +29,13 @@ final class AnswerNote {
                                     wire.x1() + SPACING,
                                     wire.y1() + side * distance - (side < 0 ? pill.height() : 0));
                     if (box.y() >= 0 && taken.isFree(box)) {
-                        pill.draw(
-                                drawing,
-                                box,
-                                note.meaning().colour(),
-                                note.look() == Note.Look.FILLED_PILL);
+                        try (var _ = drawing.as(ShapeKey.of(note.id()))) {
+                            pill.draw(
+                                    drawing,
+                                    box,
+                                    note.meaning().colour(),
+                                    note.look() == Note.Look.FILLED_PILL);
+                        }
                         drawing.add(note.element(note.forms().getFirst(), box));
                         return;
                     }

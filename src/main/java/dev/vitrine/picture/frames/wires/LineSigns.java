@@ -5,6 +5,7 @@ import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.signs.rules.UsualAnswer;
 
@@ -25,8 +26,15 @@ public final class LineSigns {
         if (scene.options().showsInternals()) {
             return;
         }
-        lines.lanes().forEach(each -> each.lane().draw(drawing, palette, each.y(), taken));
-        new RequestBarriers(drawing, scene, lines, taken).draw();
+        for (var each : lines.lanes()) {
+            try (var _ =
+                    drawing.as(ShapeKey.of("lane-" + each.lane().exchange().producer().name()))) {
+                each.lane().draw(drawing, palette, each.y(), taken);
+            }
+        }
+        try (var _ = drawing.as(ShapeKey.of("barriers"))) {
+            new RequestBarriers(drawing, scene, lines, taken).draw();
+        }
         for (ClientView client : scene.left()) {
             List<Shape.Wire> wires = lines.ofProducer(client.name());
             boolean hasLane =

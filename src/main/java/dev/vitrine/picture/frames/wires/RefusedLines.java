@@ -21,6 +21,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextStyle;
@@ -69,7 +70,9 @@ public record RefusedLines(
         for (ClientView client : denials.isEmpty() ? List.<ClientView>of() : scene.clients()) {
             Denial denial = denials.get(client.name());
             if (denial != null) {
-                draw(client.name(), client.topics(), denial);
+                try (var _ = drawing.as(ShapeKey.of("refusal-" + client.name()))) {
+                    draw(client.name(), client.topics(), denial);
+                }
             }
         }
     }

@@ -26,6 +26,7 @@ import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.Route;
 import dev.vitrine.picture.shapes.Route.Point;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.run.RecordRow;
@@ -118,7 +119,9 @@ public record RecordDots(
                     && !coversRecord(transfer, it.box(), elements)
                     && !isBehindGroup(it.box(), elements)
                     && (routes.hasNamedCells(transfer.id()) || taken.hasNoText(it.box()))) {
-                it.paint().run();
+                try (var _ = drawing.as(ShapeKey.of("travelling-" + transfer.id()))) {
+                    it.paint().run();
+                }
                 drawn.add(it.box());
                 describe(drawing, transfer, it.box());
             }

@@ -44,6 +44,7 @@ record CommittedFlags(LinesAroundLog lines, ProgressRule rule, Note note) {
                         ? draw(note.forms(), lines.spare(), null, lines::take)
                         : null;
         flag = flag != null ? flag : draw(note.forms(), lines.above(), null, lines::take);
+        flag = flag != null ? flag : drawAfterLog();
         // The position mark already names the group, so the short form is enough.
         flag =
                 flag != null
@@ -63,6 +64,29 @@ record CommittedFlags(LinesAroundLog lines, ProgressRule rule, Note note) {
                         && (rule.scene().refersTo(Sign.READ) || !note.isReferenced())
                 ? null
                 : draw(brief, own, position, lines::take);
+    }
+
+    /// In the grid, draws the flag beside the end of a log that the group has committed whole.
+    /// Below the cells it would meet the flag of the next row.
+    private @Nullable Box drawAfterLog() {
+        Box cells = lines.track().box();
+        String text = note.forms().getLast();
+        if (!lines.heights().hangsFlags()
+                || !hasPole()
+                || rule.flagOffset() != lines.log().row().log().logEndOffset()) {
+            return null;
+        }
+        Box place =
+                new Box(
+                        pole() + POLE + GAP / 2,
+                        cells.centreY() - DrawingBuilder.PILL_HEIGHT / 2,
+                        lines.drawing().pillWidth(text),
+                        DrawingBuilder.PILL_HEIGHT);
+        if (!lines.take(place)) {
+            return null;
+        }
+        paint(text, place);
+        return place;
     }
 
     /// The width that the shortest flag needs after the position mark.
