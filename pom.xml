@@ -1210,7 +1210,7 @@
       <id>bench</id>
       <properties>
         <bench>dev.vitrine.ui.FrameBench</bench>
-        <situations>idle,everyday,seek,dense,sides</situations>
+        <situations>idle,everyday,failover,seek,dense,sides</situations>
         <glass>Headless</glass>
         <load>burst 100000 1000</load>
         <!-- One option for the JVM, or @FILE. This one changes nothing. -->
