@@ -297,7 +297,7 @@ public final class SidesLayout implements DrawingSource {
             double width,
             String title,
             SettingChange change) {
-        try (var _ = drawing.as(ShapeKey.of("heading " + title))) {
+        try (var _ = drawing.as(ShapeKey.of("heading-" + title))) {
             Paint ground = Paint.of(Colour.STAGE);
             double y = top + 18;
             double end =

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// In the grid of a lesson, no mark displaces another one or stands where it says something false.
@@ -71,7 +72,7 @@ final class GridMarksTest {
 
     @ParameterizedTest
     @CsvSource({"1.2, 1, 3", "1.3, 0, 1", "1.4, 1, 3", "1.5, 0, 1"})
-    void aProducersWireGoesAroundWordsToTheLastRecord(String step, int partition, int leader) {
+    void aProducersWireGoesBehindWordsToTheLastRecord(String step, int partition, int leader) {
         Drawing stage = STAGES.get("three-by-three " + step);
         Subject log = new Subject.OfReplica("orders", partition, leader);
         Box last =
@@ -80,18 +81,23 @@ final class GridMarksTest {
                         .toList()
                         .getLast()
                         .bounds();
-        assertThat(
-                        stage.shapes().stream()
-                                .anyMatch(shape ->
-                                        shape instanceof Shape.Path wire
-                                                && wire.ys().getFirst()
-                                                        < last.y() - DrawingBuilder.PILL_HEIGHT
-                                                && last.inset(-1)
-                                                        .contains(
-                                                                wire.xs().getLast(),
-                                                                wire.ys().getLast())))
-                .as("a wire from above ends at %s", last)
-                .isTrue();
+        List<Shape.Path> parts =
+                IntStream.range(0, stage.shapes().size())
+                        .filter(i ->
+                                stage.keys()
+                                        .get(i)
+                                        .id()
+                                        .matches("writes-orders-" + partition + " .* end"))
+                        .mapToObj(i -> (Shape.Path) stage.shapes().get(i))
+                        .toList();
+
+        assertThat(parts.getFirst().ys().getFirst())
+                .isLessThan(last.y() - DrawingBuilder.PILL_HEIGHT);
+        assertThat(parts.getLast().ys().getLast()).isEqualTo(last.y());
+        assertThat(parts)
+                .flatMap(Shape.Path::xs)
+                .as("a route around the words would look like a frame")
+                .allMatch(x -> last.x() < x && x < last.right());
     }
 
     @ParameterizedTest

@@ -91,7 +91,7 @@ public sealed interface ColumnItem
         @Override
         public void draw(
                 DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
-            try (var _ = drawing.as(ShapeKey.of("empty " + words))) {
+            try (var _ = drawing.as(ShapeKey.of("empty-" + words))) {
                 draw(drawing, box);
             }
         }
