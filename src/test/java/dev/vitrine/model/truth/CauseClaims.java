@@ -10,8 +10,10 @@ import dev.vitrine.model.fault.Links;
 import dev.vitrine.model.fault.Route;
 import dev.vitrine.model.projection.snapshot.Subject;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -189,29 +191,7 @@ final class CauseClaims {
         claims.add(
                 "cause",
                 "(?:.*: )?@ gets no answer from (?:its coordinator, )?broker #",
-                (it, truth) ->
-                        truth.links()
-                                        .isHeld(
-                                                0,
-                                                LinkEnd.ofClient(it.word(1)),
-                                                LinkEnd.of(it.number(2)),
-                                                false,
-                                                true)
-                                || truth.isCut(LinkEnd.ofClient(it.word(1)), it.number(2))
-                                || truth.links()
-                                                .drop(
-                                                        0,
-                                                        LinkEnd.ofClient(it.word(1)),
-                                                        LinkEnd.of(it.number(2)),
-                                                        false)
-                                        != null
-                                || truth.links()
-                                                .drop(
-                                                        0,
-                                                        LinkEnd.of(it.number(2)),
-                                                        LinkEnd.ofClient(it.word(1)),
-                                                        false)
-                                        != null);
+                (it, truth) -> truth.blocksClient(it.word(1), it.number(2)));
         claims.add(
                 "cause",
                 ".*: @ still takes broker # for the leader",
@@ -277,13 +257,7 @@ final class CauseClaims {
                 ".*: consumers with read_committed stop at offset #",
                 (it, truth) ->
                         truth.log(it.partition(), log -> log.lastStableOffset() == it.number(1))
-                                && it.statement().about().stream()
-                                        .allMatch(each ->
-                                                !(each instanceof Subject.OfClient)
-                                                        || truth.hasSetting(
-                                                                it.client(),
-                                                                "isolation.level",
-                                                                "read_committed")));
+                                && namesReadCommittedReader(it, truth));
         claims.add(
                 "cause",
                 "the transaction of @ is still open",
@@ -399,5 +373,21 @@ final class CauseClaims {
                 || !truth.works(partition.leader())
                 || partition.isr().size() < 2
                 || partition.isr().stream().anyMatch(each -> !copies(each, id, truth));
+    }
+
+    /// Whether the client that a statement is about has `read_committed`. Of several clients, it
+    /// must be one that reads the partition. True for a statement without a client.
+    private static boolean namesReadCommittedReader(Claims.Said it, Witness truth) {
+        List<String> clients = it.statement().clients();
+        return clients.isEmpty()
+                || clients.stream()
+                        .filter(each ->
+                                clients.size() == 1
+                                        || truth.history
+                                                .believed
+                                                .getOrDefault(each, Set.of())
+                                                .contains(it.partition()))
+                        .anyMatch(each ->
+                                truth.hasSetting(each, "isolation.level", "read_committed"));
     }
 }

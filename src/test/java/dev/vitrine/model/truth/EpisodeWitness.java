@@ -149,7 +149,7 @@ final class EpisodeWitness {
             case DECISION ->
                     (phase.authority() < 0 || phase.authority() == controllerAt(at))
                             && phase.movesOfPartitions().stream()
-                                    .allMatch(move -> hasMoved(at, move, ""));
+                                    .allMatch(move -> hasMoved(startOfRecord(at), move, ""));
             case CLIENTS_FOLLOW ->
                     phase.actors().stream()
                             .allMatch(client ->
@@ -244,6 +244,23 @@ final class EpisodeWitness {
         return phase.actors().stream()
                 .allMatch(client ->
                         from(phase.first().events(), event -> acts.test(event, name(client))));
+    }
+
+    /// A node reports the parts of a metadata record before the record itself, and other nodes
+    /// report in between. So a decision may begin with the record, after its first part.
+    ///
+    /// @return the event after the node's previous record; `at` if that event is no record
+    private long startOfRecord(long at) {
+        if (!(events.get((int) at - 1) instanceof Event.MetadataApplied applied)) {
+            return at;
+        }
+        int start = (int) at - 1;
+        while (start > 0
+                && !(events.get(start - 1) instanceof Event.MetadataApplied before
+                        && before.node() == applied.node())) {
+            start--;
+        }
+        return start + 1;
     }
 
     private int controllerAt(long at) {

@@ -2,6 +2,7 @@ package dev.vitrine.model.truth;
 
 import dev.vitrine.cluster.workload.ledger.LedgerEntry;
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.OffsetUse;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.ShareRange;
 import dev.vitrine.engine.event.TransactionState;
@@ -78,6 +79,12 @@ final class RawHistory {
 
     /// The same keys, for what was read since the look before.
     final Set<String> justRead = new HashSet<>();
+
+    /// The offset after the last one that a broker has sent to a client, by partition, and then by
+    /// client id and connection.
+    private final Map<String, Map<Sender, Long>> fetchEnds = new HashMap<>();
+
+    private record Sender(String clientId, int node, long connection) {}
 
     /// How many records the brokers have taken from each client, or sent to it.
     final Map<String, Long> answered = new HashMap<>();
@@ -212,6 +219,7 @@ final class RawHistory {
             }
             case Event.ResponseSent e when e.toNode() == Event.OUTSIDE -> {
                 answered.merge(e.clientId(), (long) e.records(), Long::sum);
+                takeFetches(e);
                 if (e.hasError()) {
                     add(e, e.clientId() + " got " + e.error());
                 }
@@ -226,6 +234,27 @@ final class RawHistory {
                     add(e, e.topic() + "-" + e.partition() + " begins at " + e.logStartOffset());
             default -> {}
         }
+    }
+
+    private void takeFetches(Event.ResponseSent answer) {
+        for (OffsetUse use : answer.offsets()) {
+            if (use.kind() == OffsetUse.Kind.FETCHED
+                    || use.kind() == OffsetUse.Kind.FETCHED_COMMITTED) {
+                fetchEnds
+                        .computeIfAbsent(use.topic() + "-" + use.partition(), _ -> new HashMap<>())
+                        .put(
+                                new Sender(answer.clientId(), answer.node(), answer.connection()),
+                                use.to());
+            }
+        }
+    }
+
+    /// Whether the last fetch of a client has ended at this offset. After a loss, the offset may be
+    /// beyond the leader's log.
+    boolean fetchesAt(Predicate<String> clientId, String partition, long offset) {
+        return fetchEnds.getOrDefault(partition, Map.of()).entrySet().stream()
+                .anyMatch(
+                        each -> clientId.test(each.getKey().clientId) && each.getValue() == offset);
     }
 
     static Set<String> ids(Map<String, List<Integer>> partitions) {

@@ -120,7 +120,7 @@ final class ShapeClaims {
                 "words",
                 "fetches at #",
                 (it, truth) ->
-                        truth.log(it.partition(), log -> it.number(1) <= log.highWatermark()));
+                        truth.history.fetchesAt(it.client()::equals, it.partition(), it.number(1)));
         claims.add("words", "votes", (it, truth) -> truth.isVoter(it.node()));
         claims.add("words", "cut off", (it, truth) -> truth.isCutOff(it.node()));
         claims.add(

@@ -405,9 +405,8 @@ final class SignClaims {
                 "(?:\\w+: )?fetches at #, no commit",
                 (it, truth) ->
                         truth.committed(it.group(), it.partition()) < 0
-                                && truth.log(
-                                        it.partition(),
-                                        log -> it.number(1) <= log.highWatermark()));
+                                && truth.history.fetchesAt(
+                                        _ -> true, it.partition(), it.number(1)));
 
         claims.add(
                 "sign ANSWER",
@@ -467,9 +466,8 @@ final class SignClaims {
                 "fetches at #.*",
                 (it, truth) ->
                         truth.committed(it.group(), it.partition()) < 0
-                                && truth.log(
-                                        it.partition(),
-                                        log -> it.number(1) <= log.highWatermark()));
+                                && truth.history.fetchesAt(
+                                        _ -> true, it.partition(), it.number(1)));
         claims.add(
                 "sign BARRIER",
                 "(?:cannot reach broker|cut from) #",

@@ -278,6 +278,20 @@ heal
                         ! gone
                         """),
                 Arguments.of(
+                        "position-beyond-the-log",
+"""
+{'createTopic':{'name':'orders','replicas':[[2],[2],[3],[3]]}}
+{'startProducer':{'name':'shop','topic':'orders'}}
+{'startConsumer':{'name':'cook','topics':['orders']}}
+{'send':{'producer':'shop','records':3,'partition':0}}
+! fetches at 3
+hold FETCH clients->2
+kill 2
+wipe 2
+restart 2
+8 s
+"""),
+                Arguments.of(
                         "new-broker",
 """
 {'createTopic':{'name':'orders','replicas':[[2,1,3],[2,3,1]]}}

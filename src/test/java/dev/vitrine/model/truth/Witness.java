@@ -148,6 +148,19 @@ final class Witness {
                                 partition.leader());
     }
 
+    /// Whether a fault keeps a client from writing to a broker or from reading there.
+    boolean blocksClient(String client, int node) {
+        LinkEnd from = LinkEnd.ofClient(client);
+        LinkEnd to = LinkEnd.of(node);
+        return isCut(from, node)
+                || Stream.of("PRODUCE", "FETCH")
+                        .map(Fault.apiNames()::indexOf)
+                        .anyMatch(api ->
+                                links().isHeld(api, from, to, false, true)
+                                        || links().drop(api, from, to, false) != null
+                                        || links().drop(api, to, from, false) != null);
+    }
+
     private boolean blocksFetch(int from, int to, boolean atController) {
         int fetch = Fault.apiNames().indexOf("FETCH");
         return isCut(LinkEnd.of(from), to)
