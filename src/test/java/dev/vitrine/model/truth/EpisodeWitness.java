@@ -260,7 +260,7 @@ final class EpisodeWitness {
                         && before.node() == applied.node())) {
             start--;
         }
-        return start + 1;
+        return start + 1L;
     }
 
     private int controllerAt(long at) {
