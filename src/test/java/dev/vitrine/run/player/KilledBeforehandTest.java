@@ -137,6 +137,7 @@ final class KilledBeforehandTest {
 
             String story = String.join("\n", student.heard);
             assertThat(outcome.broken()).as(story).isEmpty();
+            assertThat(outcome.wrong()).as(story).isEmpty();
             assertThat(student.heard)
                     .doesNotContain(
                             "The cluster was changed, so this step went differently. The lesson"
@@ -204,8 +205,15 @@ final class KilledBeforehandTest {
                         .executor()
                         .execute(Action.of(new Fault.Kill(node, false)), false)
                         .join();
-                observer.await(now -> leadsNothing(now, node), EFFECT_MS_MAX);
+                // A person watches until the producers have sent their records again.
+                observer.await(
+                        now -> leadsNothing(now, node) && hasNothingPending(now), EFFECT_MS_MAX);
             }
+        }
+
+        private static boolean hasNothingPending(Snapshot now) {
+            return now.clients().stream()
+                    .allMatch(each -> each.produced() == null || each.produced().pending() == 0);
         }
 
         private static boolean leadsNothing(Snapshot now, int node) {
