@@ -121,8 +121,20 @@ final class Ports {
     }
 
     /// Reserves the ports while the node is down.
+    ///
+    /// A program that this process starts has copies of all sockets for a moment. Until it closes
+    /// them, the ports are in use, and other nodes do not see that their connections have ended. So
+    /// this waits for the ports on which the node has listened.
     synchronized void hold() {
-        all.keySet().forEach(this::hold);
+        List<Port> inUse = new ArrayList<>(all.keySet());
+        for (int attempt = 1; ; attempt++) {
+            inUse.removeIf(port -> tryHold(port) || !port.wasOurs);
+            if (inUse.isEmpty() || attempt >= BIND_ATTEMPTS_MAX) {
+                // A restart that finds a port in use reports that.
+                return;
+            }
+            LockSupport.parkNanos(BIND_PAUSE_NANOS);
+        }
     }
 
     /// Releases the ports.
@@ -236,15 +248,17 @@ final class Ports {
                 : new ClusterException("cannot listen on port " + port + ": " + message, e);
     }
 
-    private void hold(Port port) {
+    /// @return false if the port needs a reservation and could not get it
+    private boolean tryHold(Port port) {
         if (!port.wanted || port.number == 0) {
-            return;
+            return true;
         }
         free(port);
         try {
             reserve(port, port.number, true);
-        } catch (IOException e) {
-            // Then the port is not reserved. A restart that finds it in use reports that.
+            return true;
+        } catch (IOException _) {
+            return false;
         }
     }
 

@@ -16,9 +16,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /// A port at which no broker listens refuses connections, also with the sockets of macOS.
 class PortsTest {
@@ -59,6 +62,41 @@ class PortsTest {
         try (Socket other = new Socket()) {
             assertThatThrownBy(() -> other.bind(Ports.loopback(ports.brokerPort())))
                     .isInstanceOf(BindException.class);
+        }
+    }
+
+    @Test
+    void aPortIsReservedAlsoIfAStartingProgramHasACopyOfItsSocket() throws IOException {
+        Deque<Ports.Listeners> copies = new ArrayDeque<>();
+        Supplier<Socket> closesCopiesAfterAFailure =
+                () ->
+                        new Socket() {
+                            @Override
+                            public void bind(SocketAddress address) throws IOException {
+                                if (!copies.isEmpty()) {
+                                    copies.pop().close();
+                                    throw new BindException("Address already in use");
+                                }
+                                super.bind(address);
+                            }
+                        };
+        Ports copied =
+                new Ports(
+                        Role.COMBINED,
+                        0,
+                        List.of(),
+                        0,
+                        OptionalInt.empty(),
+                        closesCopiesAfterAFailure);
+        copies.push(copied.listen());
+
+        copied.hold();
+
+        try (Socket other = new Socket()) {
+            assertThatThrownBy(() -> other.bind(Ports.loopback(copied.brokerPort())))
+                    .isInstanceOf(BindException.class);
+        } finally {
+            copied.free();
         }
     }
 
