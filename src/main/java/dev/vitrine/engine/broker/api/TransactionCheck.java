@@ -16,18 +16,18 @@ import java.util.function.Consumer;
 public final class TransactionCheck {
     /// What a client can do, by the version of its request.
     public enum Client {
-        /// It does not know TRANSACTION_ABORTABLE.
+        /// The client does not know TRANSACTION_ABORTABLE.
         OLDER,
-        /// It adds partitions to the transaction itself.
+        /// The client adds partitions to the transaction itself.
         ADDS,
-        /// It leaves that to the broker.
-        LEAVES_ADDING;
+        /// The broker adds partitions to the transaction for the client.
+        TRANSACTIONS_V2;
 
         /// @param abortableSince the first version of the API with TRANSACTION_ABORTABLE
-        /// @param leavesAddingSince the first version for `transaction.version=2`
-        public static Client of(ApiRequest call, short abortableSince, short leavesAddingSince) {
-            if (call.version() >= leavesAddingSince) {
-                return LEAVES_ADDING;
+        /// @param transactionsV2Since the first version for `transaction.version=2`
+        public static Client of(ApiRequest call, short abortableSince, short transactionsV2Since) {
+            if (call.version() >= transactionsV2Since) {
+                return TRANSACTIONS_V2;
             }
             return call.version() >= abortableSince ? ADDS : OLDER;
         }
@@ -47,7 +47,7 @@ public final class TransactionCheck {
     ///   broker has lost the partition meanwhile
     public void run(
             ProducerClaim claim, Partition partition, Client client, Consumer<Errors> then) {
-        boolean adds = client == Client.LEAVES_ADDING;
+        boolean adds = client == Client.TRANSACTIONS_V2;
         long producerId = claim.producerId();
         PartitionLog log = partition.log();
         if ((!adds && !isEnabled()) || log.isInTransaction(producerId, claim.epoch())) {

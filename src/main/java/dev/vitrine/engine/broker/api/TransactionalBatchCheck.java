@@ -16,7 +16,9 @@ import java.util.function.Consumer;
 /// still be missing.
 final class TransactionalBatchCheck {
     private static final short ABORTABLE_SINCE = 11;
-    private static final short LEAVES_ADDING_SINCE = 12;
+
+    /// The first version with which the broker adds the partition to the transaction (KIP-890).
+    private static final short TRANSACTIONS_V2_SINCE = 12;
 
     private final TransactionCheck check;
 
@@ -45,13 +47,13 @@ final class TransactionalBatchCheck {
         check.run(
                 new ProducerClaim(transactionalId, producerId, epoch),
                 partition,
-                TransactionCheck.Client.of(call, ABORTABLE_SINCE, LEAVES_ADDING_SINCE),
+                TransactionCheck.Client.of(call, ABORTABLE_SINCE, TRANSACTIONS_V2_SINCE),
                 error -> {
-                    boolean isNewer = call.version() >= LEAVES_ADDING_SINCE;
+                    boolean isTransactionsV2 = call.version() >= TRANSACTIONS_V2_SINCE;
                     if (error != Errors.NONE) {
-                        then.accept(Optional.of(unverified(error, isNewer)));
+                        then.accept(Optional.of(unverified(error, isTransactionsV2)));
                     } else if (partition.log().knows(producerId)
-                            || mayBegin(partition, producerId, epoch, sequence, isNewer)) {
+                            || mayBegin(partition, producerId, epoch, sequence, isTransactionsV2)) {
                         then.accept(Optional.empty());
                     } else {
                         then.accept(
@@ -62,21 +64,25 @@ final class TransactionalBatchCheck {
                 });
     }
 
-    /// With the newer protocol each transaction has an epoch of its own, whose sequences begin with
-    /// 0.
+    /// With `transaction.version=2` each transaction has an epoch of its own, whose sequences begin
+    /// with 0.
     private static boolean mayBegin(
-            Partition partition, long producerId, short epoch, int sequence, boolean isNewer) {
-        return isNewer
+            Partition partition,
+            long producerId,
+            short epoch,
+            int sequence,
+            boolean isTransactionsV2) {
+        return isTransactionsV2
                 ? sequence == 0
                 : partition.log().awaited().isFirst(producerId, epoch, sequence);
     }
 
     /// Converts an error of the coordinator to one that producers know from Produce. They send the
     /// batch again after NOT_ENOUGH_REPLICAS.
-    private static ProduceResult unverified(Errors error, boolean isNewer) {
+    private static ProduceResult unverified(Errors error, boolean isTransactionsV2) {
         return switch (error) {
             case CONCURRENT_TRANSACTIONS ->
-                    isNewer ? ProduceResult.rejected(error) : unverifiedYet(error);
+                    isTransactionsV2 ? ProduceResult.rejected(error) : unverifiedYet(error);
             case COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR ->
                     unverifiedYet(error);
             case INVALID_TXN_STATE ->

@@ -43,7 +43,9 @@ import java.util.function.Consumer;
 final class TxnOffsetCommitApi implements Handler {
     private static final short LOADING_SINCE = 2;
     private static final short ABORTABLE_SINCE = 4;
-    private static final short LEAVES_ADDING_SINCE = 5;
+
+    /// The first version with which the broker adds the partition to the transaction (KIP-890).
+    private static final short TRANSACTIONS_V2_SINCE = 5;
 
     /// The first version with GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH.
     private static final short MEMBER_ERRORS_SINCE = 6;
@@ -166,7 +168,7 @@ final class TxnOffsetCommitApi implements Handler {
                 new ProducerClaim(
                         request.transactionalId(), request.producerId(), request.producerEpoch()),
                 partition,
-                TransactionCheck.Client.of(call, ABORTABLE_SINCE, LEAVES_ADDING_SINCE),
+                TransactionCheck.Client.of(call, ABORTABLE_SINCE, TRANSACTIONS_V2_SINCE),
                 error ->
                         then.accept(
                                 error == Errors.NOT_LEADER_OR_FOLLOWER
