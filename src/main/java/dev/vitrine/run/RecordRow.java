@@ -2,7 +2,7 @@ package dev.vitrine.run;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.cluster.live.LoggedRecord.Outcome;
+import dev.vitrine.cluster.live.LoggedRecord.TransactionOutcome;
 import dev.vitrine.cluster.workload.ledger.RecordId;
 
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,10 @@ public record RecordRow(
     /// @param size null when unknown
     /// @param outcome the outcome of the batch's transaction; null if the snapshot has it
     public record Place(
-            long batchOffset, int sequence, @Nullable Size size, @Nullable Outcome outcome) {}
+            long batchOffset,
+            int sequence,
+            @Nullable Size size,
+            @Nullable TransactionOutcome outcome) {}
 
     /// @param recordBytes of the record in its batch, before compression
     /// @param batchBytes in the log, after compression
@@ -78,7 +81,7 @@ public record RecordRow(
     }
 
     /// See [Place#outcome].
-    public @Nullable Outcome outcome() {
+    public @Nullable TransactionOutcome outcome() {
         return place == null ? null : place.outcome();
     }
 

@@ -36,17 +36,17 @@ public record LoggedRecord(
         int size,
         Batch batch,
         boolean control,
-        @Nullable Outcome outcome) {
+        @Nullable TransactionOutcome outcome) {
 
-    /// What has become of a transaction.
-    public enum Outcome {
+    /// Whether a transaction is still open, or how it ended.
+    public enum TransactionOutcome {
         OPEN,
         COMMITTED,
         ABORTED,
         UNKNOWN
     }
 
-    public LoggedRecord with(Outcome told) {
+    public LoggedRecord with(TransactionOutcome told) {
         return new LoggedRecord(
                 offset,
                 leaderEpoch,

@@ -1,7 +1,7 @@
 package dev.vitrine.cluster.watch;
 
 import dev.vitrine.cluster.live.LoggedRecord;
-import dev.vitrine.cluster.live.LoggedRecord.Outcome;
+import dev.vitrine.cluster.live.LoggedRecord.TransactionOutcome;
 import dev.vitrine.cluster.live.Payload;
 
 import org.apache.kafka.common.message.FetchResponseData;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// Tells what became of the transactions of fetched records.
 final class FetchedTransactions {
     /// By producer id and offset.
-    private final Map<Long, NavigableMap<Long, Outcome>> markers = new HashMap<>();
+    private final Map<Long, NavigableMap<Long, TransactionOutcome>> markers = new HashMap<>();
 
     private final FetchResponseData.PartitionData stable;
     private final boolean reachesEnd;
@@ -38,7 +38,10 @@ final class FetchedTransactions {
                 boolean aborts =
                         ControlRecordType.parse(ByteBuffer.wrap(key.bytes()))
                                 == ControlRecordType.ABORT;
-                markersOf(each).put(each.offset(), aborts ? Outcome.ABORTED : Outcome.COMMITTED);
+                markersOf(each)
+                        .put(
+                                each.offset(),
+                                aborts ? TransactionOutcome.ABORTED : TransactionOutcome.COMMITTED);
             }
         }
     }
@@ -47,14 +50,14 @@ final class FetchedTransactions {
         return record.batch().isTransactional() ? record.with(outcome(record)) : record;
     }
 
-    private Outcome outcome(LoggedRecord record) {
-        NavigableMap<Long, Outcome> own = markersOf(record);
-        Map.Entry<Long, Outcome> next = own.ceilingEntry(record.offset());
+    private TransactionOutcome outcome(LoggedRecord record) {
+        NavigableMap<Long, TransactionOutcome> own = markersOf(record);
+        Map.Entry<Long, TransactionOutcome> next = own.ceilingEntry(record.offset());
         if (next != null) {
             return next.getValue();
         }
         if (record.offset() >= stable.lastStableOffset()) {
-            return reachesEnd ? Outcome.OPEN : Outcome.UNKNOWN;
+            return reachesEnd ? TransactionOutcome.OPEN : TransactionOutcome.UNKNOWN;
         }
         boolean isAborted =
                 Stream.ofNullable(stable.abortedTransactions())
@@ -63,10 +66,10 @@ final class FetchedTransactions {
                                 each.producerId() == record.producerId()
                                         && each.firstOffset() <= record.offset()
                                         && own.ceilingKey(each.firstOffset()) == null);
-        return isAborted ? Outcome.ABORTED : Outcome.COMMITTED;
+        return isAborted ? TransactionOutcome.ABORTED : TransactionOutcome.COMMITTED;
     }
 
-    private NavigableMap<Long, Outcome> markersOf(LoggedRecord record) {
+    private NavigableMap<Long, TransactionOutcome> markersOf(LoggedRecord record) {
         return markers.computeIfAbsent(record.producerId(), _ -> new TreeMap<>());
     }
 }

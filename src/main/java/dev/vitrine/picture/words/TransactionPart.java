@@ -2,7 +2,7 @@ package dev.vitrine.picture.words;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.cluster.live.LoggedRecord.Outcome;
+import dev.vitrine.cluster.live.LoggedRecord.TransactionOutcome;
 import dev.vitrine.engine.event.Event.LogTransaction;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
@@ -33,7 +33,7 @@ public enum TransactionPart {
         if (record.control() == RecordRow.Control.ABORT) {
             return ABORT_MARKER;
         }
-        Outcome told = record.outcome();
+        TransactionOutcome told = record.outcome();
         if (told != null) {
             return switch (told) {
                 case OPEN -> OPEN;

@@ -29,12 +29,12 @@ final class UncausedFailures implements Consumer<Event> {
     private static final int FOUND_MAX = 100;
 
     private final Set<Integer> controllers = new HashSet<>();
-    private final Map<Integer, Trouble> down = new HashMap<>();
-    private final Map<Integer, Trouble> paused = new HashMap<>();
-    private final Map<Integer, Trouble> machines = new HashMap<>();
+    private final Map<Integer, FaultState> down = new HashMap<>();
+    private final Map<Integer, FaultState> paused = new HashMap<>();
+    private final Map<Integer, FaultState> machines = new HashMap<>();
     private final Map<Integer, NodeFaults> machineFaults = new HashMap<>();
-    private final Trouble links = new Trouble();
-    private final Trouble clients = new Trouble();
+    private final FaultState links = new FaultState();
+    private final FaultState clients = new FaultState();
     private Links linkFaults = Links.CLEAR;
 
     /// The broker that each node has fenced last. The reason follows in the next event.
@@ -45,7 +45,7 @@ final class UncausedFailures implements Consumer<Event> {
     private final List<String> found = new ArrayList<>();
 
     /// Tracks whether a fault is in effect, and when that last changed.
-    private static final class Trouble {
+    private static final class FaultState {
         private boolean lasts;
         private long changedMs = Long.MIN_VALUE;
 
@@ -80,8 +80,8 @@ final class UncausedFailures implements Consumer<Event> {
         }
     }
 
-    private static void set(Map<Integer, Trouble> of, int node, boolean lasts, Event event) {
-        of.computeIfAbsent(node, _ -> new Trouble()).set(lasts, event.atMs());
+    private static void set(Map<Integer, FaultState> of, int node, boolean lasts, Event event) {
+        of.computeIfAbsent(node, _ -> new FaultState()).set(lasts, event.atMs());
     }
 
     private void onStarted(Event.NodeStarted event) {
@@ -92,9 +92,9 @@ final class UncausedFailures implements Consumer<Event> {
         paused.computeIfPresent(event.node(), (_, was) -> ended(was, event));
     }
 
-    private static Trouble ended(Trouble trouble, Event event) {
-        trouble.set(false, event.atMs());
-        return trouble;
+    private static FaultState ended(FaultState state, Event event) {
+        state.set(false, event.atMs());
+        return state;
     }
 
     private void onFault(Event.FaultInjected event) {
@@ -126,7 +126,7 @@ final class UncausedFailures implements Consumer<Event> {
             long sinceMs = event.atMs() - 2 * timeoutMs;
             boolean isCaused =
                     links.wasSince(sinceMs)
-                            || hadTrouble(broker, sinceMs)
+                            || hadFault(broker, sinceMs)
                             || controllers.stream().anyMatch(node -> wasSlow(node, sinceMs));
             addUnless(isCaused, "broker " + broker + " lost its session");
         }
@@ -137,7 +137,7 @@ final class UncausedFailures implements Consumer<Event> {
         boolean isCaused =
                 !hasHadLeader
                         || links.wasSince(sinceMs)
-                        || controllers.stream().anyMatch(node -> hadTrouble(node, sinceMs));
+                        || controllers.stream().anyMatch(node -> hadFault(node, sinceMs));
         hasHadLeader = true;
         addUnless(isCaused, "the controllers elected a leader");
     }
@@ -150,12 +150,12 @@ final class UncausedFailures implements Consumer<Event> {
                             || clients.wasSince(sinceMs)
                             || List.of(down, paused, machines).stream()
                                     .flatMap(each -> each.values().stream())
-                                    .anyMatch(trouble -> trouble.wasSince(sinceMs));
+                                    .anyMatch(state -> state.wasSince(sinceMs));
             addUnless(isCaused, "a member of the group " + event.group() + " lost its session");
         }
     }
 
-    private boolean hadTrouble(int node, long sinceMs) {
+    private boolean hadFault(int node, long sinceMs) {
         return was(down, node, sinceMs) || wasSlow(node, sinceMs);
     }
 
@@ -163,9 +163,9 @@ final class UncausedFailures implements Consumer<Event> {
         return was(paused, node, sinceMs) || was(machines, node, sinceMs);
     }
 
-    private static boolean was(Map<Integer, Trouble> of, int node, long sinceMs) {
-        Trouble trouble = of.get(node);
-        return trouble != null && trouble.wasSince(sinceMs);
+    private static boolean was(Map<Integer, FaultState> of, int node, long sinceMs) {
+        FaultState state = of.get(node);
+        return state != null && state.wasSince(sinceMs);
     }
 
     private void addUnless(boolean isCaused, String sentence) {

@@ -251,7 +251,7 @@ final class MetadataCauses implements Copyable {
         boolean led = before.leader() != now.leader() || before.leaderEpoch() != now.leaderEpoch();
         Kind kind =
                 led ? Kind.LEADER : before.isr().equals(now.isr()) ? Kind.PARTITION : Kind.IN_SYNC;
-        Reasons.Cause cause = Reasons.of(why, id);
+        Reasons.CauseQuery cause = Reasons.of(why, id);
         long seq =
                 changes.add(
                         now.atMs(),

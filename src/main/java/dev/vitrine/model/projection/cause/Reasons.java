@@ -18,21 +18,23 @@ final class Reasons {
     /// @param fencing the broker whose fencing or unregistration is the cause, and follows as the
     ///   next event; -1 for none
     /// @param otherwise the cause when there is no key
-    record Cause(List<ChangeKey> keys, int fencing, long otherwise) {
-        private static final Cause UNKNOWN = new Cause(List.of(), -1, ClusterChange.UNKNOWN);
+    record CauseQuery(List<ChangeKey> keys, int fencing, long otherwise) {
+        private static final CauseQuery UNKNOWN =
+                new CauseQuery(List.of(), -1, ClusterChange.UNKNOWN);
 
         /// An administrator requested the change, so it is a root cause.
-        private static final Cause REQUESTED = new Cause(List.of(), -1, ClusterChange.ROOT);
+        private static final CauseQuery REQUESTED =
+                new CauseQuery(List.of(), -1, ClusterChange.ROOT);
 
-        private static Cause of(ChangeKey... keys) {
-            return new Cause(List.of(keys), -1, ClusterChange.UNKNOWN);
+        private static CauseQuery of(ChangeKey... keys) {
+            return new CauseQuery(List.of(keys), -1, ClusterChange.UNKNOWN);
         }
 
-        private static Cause fencing(int broker) {
-            return new Cause(List.of(), broker, ClusterChange.UNKNOWN);
+        private static CauseQuery fencing(int broker) {
+            return new CauseQuery(List.of(), broker, ClusterChange.UNKNOWN);
         }
 
-        private static Cause setting(TopicPartition id, String name) {
+        private static CauseQuery setting(TopicPartition id, String name) {
             return of(
                     new ChangeKey.SettingChanged(new ConfigResource.OfTopic(id.topic()), name),
                     new ChangeKey.SettingChanged(new ConfigResource.OfAllBrokers(), name));
@@ -41,29 +43,30 @@ final class Reasons {
 
     private Reasons() {}
 
-    static Cause of(Reason why, TopicPartition id) {
+    static CauseQuery of(Reason why, TopicPartition id) {
         return switch (why) {
-            case Reason.BrokerFenced(int broker) -> Cause.fencing(broker);
-            case Reason.BrokerRemoved(int broker) -> Cause.fencing(broker);
+            case Reason.BrokerFenced(int broker) -> CauseQuery.fencing(broker);
+            case Reason.BrokerRemoved(int broker) -> CauseQuery.fencing(broker);
             case Reason.BrokerUnfenced(int broker) ->
-                    Cause.of(new ChangeKey.BrokerUnfenced(broker));
-            case Reason.BrokerStopping(int broker) -> Cause.of(new ChangeKey.NodeStopping(broker));
+                    CauseQuery.of(new ChangeKey.BrokerUnfenced(broker));
+            case Reason.BrokerStopping(int broker) ->
+                    CauseQuery.of(new ChangeKey.NodeStopping(broker));
             case Reason.BrokerRestarted(int broker, boolean _) ->
-                    Cause.of(new ChangeKey.BrokerRegistered(broker));
-            case Reason.LeaderProposedIsr _ -> Cause.of(new ChangeKey.InSyncSetProposed(id));
+                    CauseQuery.of(new ChangeKey.BrokerRegistered(broker));
+            case Reason.LeaderProposedIsr _ -> CauseQuery.of(new ChangeKey.InSyncSetProposed(id));
             case Reason.UncleanElectionAllowed _ ->
-                    Cause.setting(id, "unclean.leader.election.enable");
-            case Reason.MinIsrChanged _ -> Cause.setting(id, "min.insync.replicas");
+                    CauseQuery.setting(id, "unclean.leader.election.enable");
+            case Reason.MinIsrChanged _ -> CauseQuery.setting(id, "min.insync.replicas");
             // The preferred replica can lead again, because it is back in sync.
-            case Reason.LeadersBalanced _ -> Cause.of(new ChangeKey.InSyncSetChanged(id));
+            case Reason.LeadersBalanced _ -> CauseQuery.of(new ChangeKey.InSyncSetChanged(id));
             case Reason.LeaderElectedUncleanly(Reason cause, boolean _) -> of(cause, id);
             case Reason.EligibleLeaderElected(Reason cause) -> of(cause, id);
             case Reason.PartitionsAdded _,
                     Reason.ElectionRequested _,
                     Reason.ReassignmentStarted _,
                     Reason.ReassignmentCancelled _ ->
-                    Cause.REQUESTED;
-            default -> Cause.UNKNOWN;
+                    CauseQuery.REQUESTED;
+            default -> CauseQuery.UNKNOWN;
         };
     }
 

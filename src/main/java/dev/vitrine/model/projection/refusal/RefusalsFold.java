@@ -49,11 +49,11 @@ public final class RefusalsFold implements Copyable {
 
     /// @param kind the template of the explanation, or the error about a missing topic
     /// @param about the topic or the group; empty for none
-    private record Cause(String client, String kind, String about) {}
+    private record RefusalKey(String client, String kind, String about) {}
 
     private final KnownCluster cluster = new KnownCluster();
     private final SequencedSet<String> ofApp = new LinkedHashSet<>();
-    private final SequencedSet<Cause> reportedCauses = new LinkedHashSet<>();
+    private final SequencedSet<RefusalKey> reportedCauses = new LinkedHashSet<>();
     private final Map<Wire, String> clientIds = new HashMap<>();
 
     /// A connection has one open request at a time.
@@ -61,7 +61,7 @@ public final class RefusalsFold implements Copyable {
 
     /// The responses that reported a missing topic, oldest first. They are announced if the topic
     /// does not appear in time.
-    private final SequencedMap<Cause, Event.ResponseSent> missing = new LinkedHashMap<>();
+    private final SequencedMap<RefusalKey, Event.ResponseSent> missing = new LinkedHashMap<>();
 
     /// @param request null if the cause does not depend on the cluster's state
     private record Lasting(Usage.Refused refused, Event.@Nullable RequestReceived request) {}
@@ -155,7 +155,7 @@ public final class RefusalsFold implements Copyable {
         }
         while (!missing.isEmpty()
                 && event.atMs() - missing.firstEntry().getValue().atMs() >= CREATION_MS_MAX) {
-            Map.Entry<Cause, Event.ResponseSent> due = missing.pollFirstEntry();
+            Map.Entry<RefusalKey, Event.ResponseSent> due = missing.pollFirstEntry();
             Message why = ErrorText.ofMissing(cluster, due.getKey().about());
             refused(due.getKey(), due.getValue(), event.atMs(), why, found);
         }
@@ -185,7 +185,7 @@ public final class RefusalsFold implements Copyable {
             Message why = Message.of("a fault injected this error into %s", answer.api());
             keep(answer, answer.clientId(), answer.error(), why, null);
             refused(
-                    new Cause(answer.clientId(), answer.error(), answer.api()),
+                    new RefusalKey(answer.clientId(), answer.error(), answer.api()),
                     answer,
                     answer.atMs(),
                     why,
@@ -212,7 +212,7 @@ public final class RefusalsFold implements Copyable {
             if (!why.isEmpty()) {
                 keep(answer, answer.clientId(), answer.error(), why, request);
                 String about = topics.size() == 1 ? topics.getFirst() : request.group();
-                Cause cause = new Cause(answer.clientId(), why.template(), about);
+                RefusalKey cause = new RefusalKey(answer.clientId(), why.template(), about);
                 refused(cause, answer, answer.atMs(), why, found);
             }
         }
@@ -222,7 +222,8 @@ public final class RefusalsFold implements Copyable {
     /// because the client is merely slow.
     private void throttled(Event.ClientThrottled e, Consumer<Refusal> found) {
         if (!ofApp.contains(e.clientId())
-                && remember(reportedCauses, new Cause(e.clientId(), e.key(), e.entity().text()))) {
+                && remember(
+                        reportedCauses, new RefusalKey(e.clientId(), e.key(), e.entity().text()))) {
             Message text =
                     Message.of(
                             "broker %s throttles %s: it exceeds %s",
@@ -232,14 +233,14 @@ public final class RefusalsFold implements Copyable {
     }
 
     private void awaitCreation(Event.ResponseSent answer, String topic) {
-        Cause cause = new Cause(answer.clientId(), answer.error(), topic);
+        RefusalKey cause = new RefusalKey(answer.clientId(), answer.error(), topic);
         if (!reportedCauses.contains(cause) && missing.size() < REMEMBERED_MAX) {
             missing.putIfAbsent(cause, answer);
         }
     }
 
     private void refused(
-            Cause cause,
+            RefusalKey cause,
             Event.ResponseSent answer,
             long atMs,
             Message why,
@@ -266,7 +267,8 @@ public final class RefusalsFold implements Copyable {
             Event event, long connection, String client, Denial denial, Consumer<Refusal> found) {
         Message why = denial.message();
         if (!ofApp.contains(client)
-                && remember(reportedCauses, new Cause(client, why.template(), why.toString()))) {
+                && remember(
+                        reportedCauses, new RefusalKey(client, why.template(), why.toString()))) {
             Message text =
                     Message.of("broker %s refused %s: %s", event.node(), Names.client(client), why);
             found.accept(new Refusal(event.atMs(), event.node(), connection, client, text));
@@ -278,7 +280,7 @@ public final class RefusalsFold implements Copyable {
         Message why = ClosingText.of(event.why());
         keep(event, client, "", why, null);
         String about = event.why() instanceof Reason.VersionNotServed old ? old.api() : "";
-        if (remember(reportedCauses, new Cause(client, why.template(), about))) {
+        if (remember(reportedCauses, new RefusalKey(client, why.template(), about))) {
             Message text =
                     Message.of(
                             "broker %s closed a connection of %s: %s",

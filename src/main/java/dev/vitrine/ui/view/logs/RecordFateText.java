@@ -2,7 +2,7 @@ package dev.vitrine.ui.view.logs;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.cluster.live.LoggedRecord.Outcome;
+import dev.vitrine.cluster.live.LoggedRecord.TransactionOutcome;
 import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.engine.event.InjectedErrors;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -115,7 +115,7 @@ public final class RecordFateText {
             // Only the record says to which transaction it belongs.
             boolean mayBeAborted = !record.isKnown() && !log.transactions().isEmpty();
             if (mayBeAborted
-                    || record.outcome() == Outcome.UNKNOWN
+                    || record.outcome() == TransactionOutcome.UNKNOWN
                     || (known.isEmpty() && TransactionPart.mayBeForgotten(log, record.offset()))) {
                 return say("on all in-sync replicas");
             }
