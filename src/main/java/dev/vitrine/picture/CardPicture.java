@@ -43,10 +43,11 @@ import java.util.List;
 /// consumers, and a caption. It shows the topics that have records, as far as they fit.
 ///
 /// @param needs of the step that the thumbnail shows
-/// @param words the caption below the picture; may be empty
-public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds needs, String words)
+/// @param caption the text below the picture; may be empty
+public record CardPicture(
+        Snapshot snapshot, RecordContents contents, StepNeeds needs, String caption)
         implements DrawingSource {
-    private static final double WORDS_HEIGHT = DrawingBuilder.PILL_HEIGHT + 4;
+    private static final double CAPTION_HEIGHT = DrawingBuilder.PILL_HEIGHT + 4;
     private static final double ICON_PITCH = 20;
     private static final double POLE = 2;
 
@@ -134,7 +135,7 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
         StageScene scene = scene();
-        double height = input.height() - (words.isEmpty() ? 0 : WORDS_HEIGHT);
+        double height = input.height() - (caption.isEmpty() ? 0 : CAPTION_HEIGHT);
         List<ClientView> clients = scene.clients().stream().filter(ClientView::inApp).toList();
         clients(
                 drawing,
@@ -151,10 +152,10 @@ public record CardPicture(Snapshot snapshot, RecordContents contents, StepNeeds 
                 input,
                 scene,
                 new Box(ClientIcon.WIDTH, 0, input.width() - 2 * ClientIcon.WIDTH, height));
-        if (!words.isEmpty()) {
+        if (!caption.isEmpty()) {
             double y = input.height() - DrawingBuilder.PILL_HEIGHT / 2;
             String text =
-                    drawing.fit(words, input.width() - drawing.pillWidth(""), TextStyle.STRONG);
+                    drawing.fit(caption, input.width() - drawing.pillWidth(""), TextStyle.STRONG);
             Box pill = drawing.pill(input.width() / 2, y, text, colour(), false);
             controllers(drawing, pill);
         }

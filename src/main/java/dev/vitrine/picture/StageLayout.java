@@ -357,7 +357,7 @@ public final class StageLayout implements DrawingSource {
             return new Subject.OfNode(action.node());
         }
         return element.value() instanceof StageButton.Offer offer
-                ? offer.thing()
+                ? offer.subject()
                 : element.subject();
     }
 
@@ -452,13 +452,13 @@ public final class StageLayout implements DrawingSource {
             return drawNow(input, measure);
         }
         if (shown == ZoomLevel.RECORDS || needs != null) {
-            RecordDots.want(contents, input.snapshot(), flow.transfers());
+            RecordDots.requestContents(contents, input.snapshot(), flow.transfers());
         }
         return drawNow(input.with(delayed), measure);
     }
 
     private Drawing drawNow(DrawingInput input, TextMeasure measure) {
-        isWaiting = contents.ask();
+        isWaiting = contents.sendRequests();
         if (contents.version() != drawnContents
                 && (options.isLesson() || !last.mayPostponeRecords(input))) {
             last.forget();
@@ -495,7 +495,7 @@ public final class StageLayout implements DrawingSource {
         drawnContents = contents.version();
         drawn = drawn(input, measure);
         isAtRest = !moves(input);
-        isWaiting = contents.ask();
+        isWaiting = contents.sendRequests();
         last.remember(now, input, shown, flow.transfers());
         return drawn;
     }

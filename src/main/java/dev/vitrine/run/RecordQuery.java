@@ -23,7 +23,7 @@ public final class RecordQuery {
     private static final Pattern HEX = Pattern.compile("0x(\\p{XDigit}{2})++");
     private static final Pattern UNPRINTABLE = Pattern.compile("\\p{Cntrl}");
 
-    private final String words;
+    private final String searchText;
     private final Pattern pattern;
 
     /// The bytes that a `0x` query names, as hexadecimal digits; empty for other queries.
@@ -38,21 +38,22 @@ public final class RecordQuery {
     /// @param excerpt one line that contains the match
     public record Match(Part part, String excerpt) {}
 
-    /// @param words empty finds every record
-    public RecordQuery(String words) {
-        this.words = words;
+    /// @param searchText empty finds every record
+    public RecordQuery(String searchText) {
+        this.searchText = searchText;
         pattern =
                 Pattern.compile(
-                        words, Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+                        searchText,
+                        Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
         HexFormat digits = HexFormat.of();
         hex =
-                HEX.matcher(words).matches()
-                        ? digits.formatHex(digits.parseHex(words.substring(2)))
+                HEX.matcher(searchText).matches()
+                        ? digits.formatHex(digits.parseHex(searchText.substring(2)))
                         : "";
     }
 
     public boolean isEmpty() {
-        return words.isEmpty();
+        return searchText.isEmpty();
     }
 
     /// The index of the first match in a text; -1 if there is none or the query is empty.
@@ -62,7 +63,7 @@ public final class RecordQuery {
     }
 
     public int length() {
-        return words.length();
+        return searchText.length();
     }
 
     /// The first match in the value, the key or the headers, in this order; null if there is none.
@@ -99,7 +100,7 @@ public final class RecordQuery {
         List<SerializedNumber> numbers = payload.numbers();
         if (!numbers.isEmpty() && payload.utf8() == null) {
             for (SerializedNumber number : numbers) {
-                if (number.digits().equals(words)) {
+                if (number.digits().equals(searchText)) {
                     return number.toString();
                 }
             }

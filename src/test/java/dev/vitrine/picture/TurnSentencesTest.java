@@ -106,7 +106,7 @@ final class TurnSentencesTest {
                             names);
             List<TurnControl> controls = TurnControl.of(turn, clients.snapshot());
             if (!controls.isEmpty()) {
-                words.add(controls.getFirst().words());
+                words.add(controls.getFirst().label());
             } else if (!(action instanceof Action.Break) || isCleanStop(action)) {
                 words.add(action.button(turn.names()));
             }

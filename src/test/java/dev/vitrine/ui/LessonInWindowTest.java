@@ -159,8 +159,8 @@ final class LessonInWindowTest {
             return;
         }
         Choice last = asked.choices().getLast();
-        if (last.thing() instanceof Subject.OfNode(int broker)) {
-            looksAtIt(open, last.thing());
+        if (last.subject() instanceof Subject.OfNode(int broker)) {
+            looksAtIt(open, last.subject());
             open.clickBroker(broker);
             Await.until(
                     "the click is the answer",

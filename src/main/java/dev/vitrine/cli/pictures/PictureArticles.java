@@ -101,7 +101,7 @@ public final class PictureArticles {
                 DiffUtils.diff(words(change.kept()), words(change.actual()), true).getDeltas()) {
             String kept = String.join("", delta.getSource().getLines());
             if (delta.getType() == DeltaType.EQUAL) {
-                html.words(kept);
+                html.plainText(kept);
             } else {
                 mark("del", kept);
                 mark("ins", String.join("", delta.getTarget().getLines()));
@@ -112,7 +112,7 @@ public final class PictureArticles {
 
     private void mark(String element, String words) {
         if (!words.isEmpty()) {
-            html.open(element).words(words).closeInline(element);
+            html.open(element).plainText(words).closeInline(element);
         }
     }
 

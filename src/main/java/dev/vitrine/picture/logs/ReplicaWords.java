@@ -21,10 +21,10 @@ public final class ReplicaWords {
     public static final String CUT_OFF = english("cut off");
     public static final String LOST = english("LOST");
 
-    private final Set<String> words = new LinkedHashSet<>();
+    private final Set<String> templates = new LinkedHashSet<>();
 
     public void add(String sign) {
-        words.add(sign);
+        templates.add(sign);
     }
 
     /// Adds the meaning of a cell's state and of its part in a transaction. Other styles apply to a
@@ -47,6 +47,6 @@ public final class ReplicaWords {
     /// Such as `leader · not readable yet`.
     @Override
     public String toString() {
-        return words.stream().map(Texts::say).collect(Collectors.joining(" · "));
+        return templates.stream().map(Texts::say).collect(Collectors.joining(" · "));
     }
 }

@@ -35,11 +35,11 @@ final class MovingShapes {
     /// Matches a number beside a word. A label keeps its identity when only such a number changes.
     private static final Pattern COUNT = Pattern.compile("(?<= )\\d[\\d.]*|^\\d+(?= )");
 
-    /// Identifies a shape across drawings. `thing` is the id of the shape's key.
+    /// Identifies a shape across drawings.
     ///
     /// @param kind the text of a label, the glyph of an icon, or else the class of the shape
     /// @param number counts the shapes with the same key and kind
-    private record Id(String thing, Object kind, int number) {}
+    private record Id(String keyId, Object kind, int number) {}
 
     private record Time(long beganMs, long lengthMs) {
 
@@ -97,13 +97,13 @@ final class MovingShapes {
             oldGoals.put(oldIds.get(i), goal.shapes().get(i));
         }
         ids = idsOf(there);
-        Set<String> oldThings = oldIds.stream().map(Id::thing).collect(Collectors.toSet());
+        Set<String> oldKeyIds = oldIds.stream().map(Id::keyId).collect(Collectors.toSet());
         Map<Id, Movement> next = new HashMap<>();
         for (int i = 0; i < ids.size(); i++) {
             Id id = ids.get(i);
             Shape old = oldGoals.remove(id);
             Movement running = movements.get(id);
-            if (old == null && id.kind instanceof Shape.Glyph && oldThings.contains(id.thing)) {
+            if (old == null && id.kind instanceof Shape.Glyph && oldKeyIds.contains(id.keyId)) {
                 // Show the icon of a new state at once, because some users cannot see the change of
                 // colour.
                 leaving.removeIf(each -> each.id.equals(id));
@@ -221,9 +221,9 @@ final class MovingShapes {
         Map<Id, Integer> counts = new HashMap<>();
         List<Id> all = new ArrayList<>(drawing.shapes().size());
         for (int i = 0; i < drawing.shapes().size(); i++) {
-            String thing = drawing.keys().get(i).id();
-            Object kind = kindOf(drawing.shapes().get(i), thing);
-            all.add(new Id(thing, kind, counts.merge(new Id(thing, kind, 0), 1, Integer::sum)));
+            String keyId = drawing.keys().get(i).id();
+            Object kind = kindOf(drawing.shapes().get(i), keyId);
+            all.add(new Id(keyId, kind, counts.merge(new Id(keyId, kind, 0), 1, Integer::sum)));
         }
         return all;
     }

@@ -344,7 +344,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
     private String unconfirmed() {
         return attempt.injected()
                 ? say("not confirmed: %s", say("injected error"))
-                : say(UnknownOutcome.words(error()));
+                : say(UnknownOutcome.message(error()));
     }
 
     private String refusal(StageOptions options) {

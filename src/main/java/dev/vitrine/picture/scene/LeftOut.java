@@ -237,7 +237,7 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
 
     /// Names the omitted topics below the brokers, so that nobody takes them for deleted.
     public void draw(DrawingBuilder drawing, Box line, Snapshot snapshot) {
-        String words = words(snapshot);
+        String words = label(snapshot);
         if (!words.isEmpty()) {
             drawing.labelRight(
                     line.right(),
@@ -250,7 +250,7 @@ public record LeftOut(List<String> topics, Set<String> clients, boolean keepsCha
     }
 
     /// The label for the omitted topics: `not shown: lunches`; empty for none.
-    public String words(Snapshot snapshot) {
+    public String label(Snapshot snapshot) {
         // Nobody misses a topic that has had no record yet.
         List<String> used =
                 topics.stream()

@@ -20,7 +20,7 @@ public interface RecordContents extends LogRecords {
     ///
     /// @param up whether its node runs
     /// @param to exclusive
-    void want(PartitionView partition, ReplicaView log, boolean up, long from, long to);
+    void request(PartitionView partition, ReplicaView log, boolean up, long from, long to);
 
     /// The ledger's entry for a record; null if there is none.
     @Nullable RecordFate fate(RecordId id);
@@ -32,10 +32,10 @@ public interface RecordContents extends LogRecords {
     /// known.
     List<ReadRun> readsSince(String consumer, long count);
 
-    /// Repeats requests that had to wait.
+    /// Sends the requests whose records are still unknown.
     ///
-    /// @return whether some still wait
-    boolean ask();
+    /// @return whether some requests still wait
+    boolean sendRequests();
 
     /// Grows when contents have arrived.
     long version();
@@ -67,7 +67,7 @@ public interface RecordContents extends LogRecords {
     /// Contents that are known from the start and never change.
     interface Fixed extends RecordContents {
         @Override
-        default void want(
+        default void request(
                 PartitionView partition, ReplicaView log, boolean up, long from, long to) {}
 
         @Override
@@ -76,7 +76,7 @@ public interface RecordContents extends LogRecords {
         }
 
         @Override
-        default boolean ask() {
+        default boolean sendRequests() {
             return false;
         }
 

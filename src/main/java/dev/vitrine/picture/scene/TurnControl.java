@@ -24,9 +24,9 @@ import java.util.List;
 /// @param index of the button's action in the turn
 /// @param client the client's name; the client has a card if it runs or ran
 /// @param produces whether the client is a producer, and so belongs at the left
-/// @param words the button's label: `Close`
+/// @param label such as `Close`
 public record TurnControl(
-        int index, String client, boolean produces, String words, Pulsing.Effect effect) {
+        int index, String client, boolean produces, String label, Pulsing.Effect effect) {
     /// The buttons for the turn's actions on clients. Actions on brokers use the buttons on the
     /// brokers' cards.
     public static List<TurnControl> of(StageOptions options, Snapshot snapshot) {
@@ -45,7 +45,7 @@ public record TurnControl(
         return switch (action) {
             case Action.StartClient it -> start(index, it, snapshot, names);
             case Action.Send it when it.key().isEmpty() ->
-                    on(index, it, words(it, snapshot), snapshot);
+                    on(index, it, label(it, snapshot), snapshot);
             case Action.OfRunningClient it -> on(index, it, it.button(names), snapshot);
             case Action.Administrative _,
                     Action.Unawaited _,
@@ -88,7 +88,7 @@ public record TurnControl(
         return known != null && known.produces();
     }
 
-    private static String words(Action.Send send, Snapshot snapshot) {
+    private static String label(Action.Send send, Snapshot snapshot) {
 
         ClientView producer = snapshot.client(send.producer());
         String topic = producer == null ? "" : producer.topic();
@@ -104,9 +104,9 @@ public record TurnControl(
                 new DrawnElement(
                         action.id(),
                         DrawnElement.Role.BUTTON,
-                        words,
+                        label,
                         effect.name(),
-                        say("Your turn: %s", words + " (" + client + ")"),
+                        say("Your turn: %s", label + " (" + client + ")"),
                         box,
                         null,
                         action,

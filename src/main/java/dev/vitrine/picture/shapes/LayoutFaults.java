@@ -35,13 +35,13 @@ public final class LayoutFaults {
         TEXT_IS_TOO_SMALL;
 
         /// `texts overlap`
-        public String words() {
+        public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
     }
 
-    /// @param what the affected texts or ids, with their bounds
-    public record Fault(Kind kind, String what) {}
+    /// @param details the affected texts or ids, with their bounds
+    public record Fault(Kind kind, String details) {}
 
     private final List<Fault> found = new ArrayList<>();
     private final List<Shape> shapes;

@@ -8,10 +8,11 @@ import java.util.Map;
 
 /// Records that the user asked to see. Every view highlights them.
 ///
-/// @param what a description, such as `5 acknowledged, lost`; empty for none
+/// @param description such as `5 acknowledged, lost`; empty for none
 /// @param lost whether the lost records at these offsets are meant, not the current records
 /// @param ranges by partition, in order, at most [#RANGES_MAX] in all
-public record RecordHighlight(String what, boolean lost, Map<TopicPartition, List<Range>> ranges) {
+public record RecordHighlight(
+        String description, boolean lost, Map<TopicPartition, List<Range>> ranges) {
     public static final RecordHighlight NONE = new RecordHighlight("", false, Map.of());
     public static final int RANGES_MAX = 1_000;
 

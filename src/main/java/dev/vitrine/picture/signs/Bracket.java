@@ -13,8 +13,8 @@ import java.util.List;
 /// Draws a bracket along a range of records. The line has gaps for its label and for other signs.
 /// An end has no hook if the range continues beyond the drawn cells.
 ///
-/// @param words the bounds of the label, which are already reserved
-record Bracket(DrawingBuilder drawing, TakenPlaces taken, Note note, Box words, Box cells) {
+/// @param labelBounds already reserved
+record Bracket(DrawingBuilder drawing, TakenPlaces taken, Note note, Box labelBounds, Box cells) {
     private static final double HOOK = 5;
 
     private static final double PEN = 1.5;
@@ -24,17 +24,17 @@ record Bracket(DrawingBuilder drawing, TakenPlaces taken, Note note, Box words, 
     Box draw() {
         double left = cells.x() + INSET;
         double right = cells.right() - INSET;
-        boolean isBelow = words.y() > cells.y();
-        Box line = new Box(left, words.y(), right - left, words.height());
+        boolean isBelow = labelBounds.y() > cells.y();
+        Box line = new Box(left, labelBounds.y(), right - left, labelBounds.height());
         if (isBelow) {
             // Below the cells, the bracket lies above its label.
-            double top = words.y() + 1;
+            double top = labelBounds.y() + 1;
             List<Double> xs = List.of(left, left, right, right);
             List<Double> ys = List.of(top - HOOK, top, top, top - HOOK);
             int first = hasOlder() ? 1 : 0;
             int end = xs.size() - (hasNewer() ? 1 : 0);
             path(xs.subList(first, end), ys.subList(first, end));
-            return line.union(words);
+            return line.union(labelBounds);
         }
         List<Box> gaps = new ArrayList<>(taken.in(line));
         gaps.sort(Comparator.comparingDouble(Box::x));
@@ -44,7 +44,7 @@ record Bracket(DrawingBuilder drawing, TakenPlaces taken, Note note, Box words, 
             from = Math.max(from, gap.right() + HOOK);
         }
         part(line, from, right);
-        return line.union(words);
+        return line.union(labelBounds);
     }
 
     private void part(Box line, double from, double to) {

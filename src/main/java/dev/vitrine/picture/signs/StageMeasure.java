@@ -107,7 +107,7 @@ public final class StageMeasure {
                 LayoutFaults.of(drawing, drawing.width(), drawing.height(), 1)) {
             // The halo of a button may reach beyond the stage.
             if (fault.kind() != LayoutFaults.Kind.SHAPE_IS_CUT_OFF) {
-                faults.add(fault.kind().words() + ": " + fault.what());
+                faults.add(fault.kind().label() + ": " + fault.details());
             }
         }
         for (Shape.Label label : labels) {

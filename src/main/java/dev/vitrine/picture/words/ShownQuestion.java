@@ -38,35 +38,35 @@ public record ShownQuestion(
         String because,
         @Nullable Votes votes) {
     /// @param value index of the choice, or a broker's id
-    /// @param thing the subject on the stage that selects this choice when clicked; null for none
-    /// @param offset in the partition `thing`, or [Spot#WHOLE]
+    /// @param subject a click on it on the stage selects this choice; null for none
+    /// @param offset in the partition `subject`, or [Spot#WHOLE]
     /// @param output a value in the output of a command that selects this choice; null for none
     /// @param reply explains why this choice is wrong; null for none
     public record Choice(
             String text,
             long value,
-            @Nullable Subject thing,
+            @Nullable Subject subject,
             long offset,
             @Nullable OutputSpot output,
             @Nullable String reply) {
-        public Choice(String text, long value, @Nullable Subject thing) {
-            this(text, value, thing, Spot.WHOLE, null, null);
+        public Choice(String text, long value, @Nullable Subject subject) {
+            this(text, value, subject, Spot.WHOLE, null, null);
         }
 
         /// Whether the clicked subject is this choice's subject or a part of it. A replica does not
         /// select its broker, because the student may want to inspect the replica first.
         public boolean isChosenBy(Subject clicked) {
-            if (thing == null || offset != Spot.WHOLE) {
+            if (subject == null || offset != Spot.WHOLE) {
                 return false;
             }
             return switch (clicked) {
                 case Subject.OfReplica(String topic, int partition, int _) ->
-                        thing.equals(new Subject.OfPartition(topic, partition))
-                                || thing.equals(new Subject.OfTopic(topic));
+                        subject.equals(new Subject.OfPartition(topic, partition))
+                                || subject.equals(new Subject.OfTopic(topic));
                 case Subject.OfPartition(String topic, int _) ->
-                        thing.equals(clicked) || thing.equals(new Subject.OfTopic(topic));
+                        subject.equals(clicked) || subject.equals(new Subject.OfTopic(topic));
                 case Subject.OfMember(String group, String _) ->
-                        thing.equals(new Subject.OfGroup(group));
+                        subject.equals(new Subject.OfGroup(group));
                 case Subject.OfNode _,
                         Subject.OfTopic _,
                         Subject.OfClient _,
@@ -74,7 +74,7 @@ public record ShownQuestion(
                         Subject.OfMessage _,
                         Subject.OfFrame _,
                         Subject.OfCluster _ ->
-                        thing.equals(clicked);
+                        subject.equals(clicked);
             };
         }
     }
@@ -116,8 +116,8 @@ public record ShownQuestion(
         Map<Long, Spot> spots = new LinkedHashMap<>();
         offsets.forEach(spot -> spots.put(spot.offset(), spot));
         for (Choice choice : choices) {
-            if (choice.thing != null) {
-                spots.put(choice.value, new Spot(choice.thing, choice.offset));
+            if (choice.subject != null) {
+                spots.put(choice.value, new Spot(choice.subject, choice.offset));
             }
         }
         return spots;

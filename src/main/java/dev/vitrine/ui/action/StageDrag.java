@@ -64,7 +64,7 @@ public final class StageDrag {
                     end();
                     if (done != null) {
                         actions.run(
-                                done.thing(),
+                                done.subject(),
                                 done.offer(),
                                 menu.anchorAt(new Point2D(event.getX(), event.getY())));
                     }

@@ -82,7 +82,10 @@ final class ActionCommands {
                     kafka(
                             say("Deletes the topic %s.", topic),
                             Tool.TOPICS,
-                            new Options().add("--delete").add("--topic", escapeDots(topic)).words);
+                            new Options()
+                                    .add("--delete")
+                                    .add("--topic", escapeDots(topic))
+                                    .arguments);
             case Action.Reassign(TopicPartition id, List<Integer> replicas) ->
                     kafka(
                             say(
@@ -92,7 +95,7 @@ final class ActionCommands {
                             new Options()
                                     .add("--execute")
                                     .add("--reassignment-json-file", MOVE_FILE)
-                                    .words);
+                                    .arguments);
             case Action.Elect(TopicPartition id, boolean unclean) ->
                     kafka(
                             say("Elects a leader for %s.", id),
@@ -101,7 +104,7 @@ final class ActionCommands {
                                     .add("--election-type", unclean ? "unclean" : "preferred")
                                     .add("--topic", id.topic())
                                     .add("--partition", id.partition())
-                                    .words);
+                                    .arguments);
             case Action.SetOffsets(NewOffsets offsets) -> reset(offsets);
             case Action.Configure change when change.restartsBrokers() ->
                     serve(
@@ -144,7 +147,7 @@ final class ActionCommands {
                     kafka(
                             say("Deletes the group %s.", group),
                             Tool.CONSUMER_GROUPS,
-                            new Options().add("--delete").add("--group", group).words);
+                            new Options().add("--delete").add("--group", group).arguments);
             case Action.Settle _ ->
                     new Shown(say("Kafka does this by itself."), "# " + action.text());
             case Action.OfProgram _ ->
@@ -200,10 +203,10 @@ final class ActionCommands {
     }
 
     private static final class Options {
-        private final List<String> words = new ArrayList<>();
+        private final List<String> arguments = new ArrayList<>();
 
         Options add(String flag) {
-            words.add(flag);
+            arguments.add(flag);
             return this;
         }
 
@@ -211,7 +214,7 @@ final class ActionCommands {
         /// parse the value as the next option.
         Options add(String option, Object value) {
             String text = value.toString();
-            words.addAll(
+            arguments.addAll(
                     text.startsWith("-") ? List.of(option + "=" + text) : List.of(option, text));
             return this;
         }
@@ -247,7 +250,7 @@ final class ActionCommands {
             options.add("--replica-assignment", assignment(topic.replicas()));
         }
         options.addEach("--config", topic.settings());
-        return kafka(say("Creates the topic %s.", topic.name()), Tool.TOPICS, options.words);
+        return kafka(say("Creates the topic %s.", topic.name()), Tool.TOPICS, options.arguments);
     }
 
     private Shown grow(Action.CreatePartitions more) {
@@ -266,7 +269,7 @@ final class ActionCommands {
             all.addAll(more.replicas());
             options.add("--replica-assignment", assignment(all));
         }
-        return kafka(say("Adds partitions to %s.", more.topic()), Tool.TOPICS, options.words);
+        return kafka(say("Adds partitions to %s.", more.topic()), Tool.TOPICS, options.arguments);
     }
 
     /// Returns the JSON for the reassignment file. A topic name needs no escaping.
@@ -293,7 +296,7 @@ final class ActionCommands {
         return kafka(
                 say(exists ? "Add the ACL: %s" : "Remove the ACL: %s", say(acl.message())),
                 Tool.ACLS,
-                options.words);
+                options.arguments);
     }
 
     private Shown reset(NewOffsets offsets) {
@@ -313,7 +316,7 @@ final class ActionCommands {
         return kafka(
                 say("Sets the offsets of %s. The tool keeps them within the log.", offsets.group()),
                 Tool.CONSUMER_GROUPS,
-                positioned.add("--execute").words);
+                positioned.add("--execute").arguments);
     }
 
     private static void addEntity(Options options, String type, String name) {
@@ -350,7 +353,8 @@ final class ActionCommands {
             String whole = value.contains(",") ? "[" + value + "]" : value;
             options.add("--add-config", change.setting() + "=" + whole);
         }
-        return kafka(say("Changes the setting %s.", change.setting()), Tool.CONFIGS, options.words);
+        return kafka(
+                say("Changes the setting %s.", change.setting()), Tool.CONFIGS, options.arguments);
     }
 
     // ---- clients -------------------------------------------------------------------------------
@@ -384,7 +388,7 @@ final class ActionCommands {
                             "A producer like %s. Its records are random letters without keys.",
                             plan.name()),
                     Tool.PRODUCER_PERF_TEST,
-                    options.words);
+                    options.arguments);
         }
         if (!plan.keys().isEmpty()) {
             options.addEach("--reader-property", WITH_KEYS);
@@ -395,7 +399,7 @@ final class ActionCommands {
                                 + " transactions.",
                         plan.name()),
                 Tool.CONSOLE_PRODUCER,
-                options.addEach("--command-property", settings).words);
+                options.addEach("--command-property", settings).arguments);
     }
 
     /// Falls back to a `vitrine serve` line if the console producer cannot send the record. That
@@ -421,7 +425,7 @@ final class ActionCommands {
         return kafka(
                 say("Sends the record when you type this line: %s", line),
                 Tool.CONSOLE_PRODUCER,
-                options.words);
+                options.arguments);
     }
 
     private Shown consume(ConsumerPlan plan) {
@@ -450,6 +454,6 @@ final class ActionCommands {
                                 + " them.",
                         plan.name()),
                 Tool.CONSOLE_CONSUMER,
-                options.addEach("--command-property", settings).words);
+                options.addEach("--command-property", settings).arguments);
     }
 }

@@ -14,16 +14,16 @@ public enum FilmKind {
     GIF(english("Animated GIF"), ".gif"),
     PNG(english("PNG pictures"), ".png");
 
-    private final String words;
+    private final String labelTemplate;
     private final String ending;
 
-    FilmKind(String words, String ending) {
-        this.words = words;
+    FilmKind(String labelTemplate, String ending) {
+        this.labelTemplate = labelTemplate;
         this.ending = ending;
     }
 
     public String text() {
-        return say(words);
+        return say(labelTemplate);
     }
 
     /// The file extension, with the dot.

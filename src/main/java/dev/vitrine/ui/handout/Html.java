@@ -50,7 +50,7 @@ public final class Html {
     }
 
     /// Text without an element.
-    public Html words(String text) {
+    public Html plainText(String text) {
         page.append(escaped(text));
         return this;
     }

@@ -50,7 +50,7 @@ final class CodeStrip extends Strip {
     private final Button copy = new Button();
     private final Button save = new Button();
     private final FlowPane top = new FlowPane(GAP, GAP / 2, heading, languages);
-    private final VBox words = new VBox(GAP, note, new VBox(GAP / 2, howToRun, command));
+    private final VBox instructions = new VBox(GAP, note, new VBox(GAP / 2, howToRun, command));
     private final HBox buttons;
     private boolean isStacked;
 
@@ -92,7 +92,7 @@ final class CodeStrip extends Strip {
     @Override
     void stack(boolean isNarrow) {
         isStacked = isNarrow;
-        ScrollPane scroll = new ScrollPane(words);
+        ScrollPane scroll = new ScrollPane(instructions);
         scroll.setFitToWidth(true);
         scroll.setFocusTraversable(false);
         scroll.getStyleClass().add("v-quiet");

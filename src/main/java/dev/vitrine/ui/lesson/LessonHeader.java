@@ -42,7 +42,7 @@ final class LessonHeader extends HBox {
     private final LessonView.Actions actions;
     private final ToggleButton auto = new ToggleButton();
     private final BooleanProperty checks = new SimpleBooleanProperty(this, "checks");
-    private final ToggleButton words = new ToggleButton();
+    private final ToggleButton glossaryToggle = new ToggleButton();
     private final Button hint = new Button();
     private final Button startOver = new Button();
     private final Button skip = new Button();
@@ -70,7 +70,7 @@ final class LessonHeader extends HBox {
         auto.setOnAction(_ -> model.auto().toggle());
         AutoInputs.exempt(auto);
         look.setId("lesson-more");
-        words.setId("show-words");
+        glossaryToggle.setId("show-words");
         hint.setId("hint");
         hint.setOnAction(_ -> {
             if (model.puzzle().isShown()) {
@@ -89,8 +89,18 @@ final class LessonHeader extends HBox {
         explore.setOnAction(event -> actions.explore());
         getChildren()
                 .addAll(
-                        lessons, title, progress, gap, hint, startOver, skip, auto, words, language,
-                        explore, look);
+                        lessons,
+                        title,
+                        progress,
+                        gap,
+                        hint,
+                        startOver,
+                        skip,
+                        auto,
+                        glossaryToggle,
+                        language,
+                        explore,
+                        look);
         getChildren().add(getChildren().indexOf(hint), new CaseControls(model, actions));
         explore.disableProperty().bind(model.diagnosis().hiddenProperty());
 
@@ -187,7 +197,7 @@ final class LessonHeader extends HBox {
 
     /// Whether the glossary is shown.
     BooleanProperty wordsProperty() {
-        return words.selectedProperty();
+        return glossaryToggle.selectedProperty();
     }
 
     private void arrange() {
@@ -208,7 +218,7 @@ final class LessonHeader extends HBox {
                                 "Let the lesson play by itself. Any input pauses it. The steps that"
                                         + " Auto plays are not stored as your work.")));
         show(auto, model.auto().stateProperty().get() != AutoModel.State.OFF);
-        words.setText(say("Words"));
+        glossaryToggle.setText(say("Words"));
 
         show(progress, !isNarrow);
         // The bars take all free space, so that their area does not depend on their number.
@@ -235,7 +245,7 @@ final class LessonHeader extends HBox {
         boolean isPlain = welcome == null && !isTask && model.diagnosis().played() == null;
 
         show(title, isPlain || !isNarrow);
-        show(words, isPlain || !isNarrow);
+        show(glossaryToggle, isPlain || !isNarrow);
         show(explore, !isTask || !isNarrow);
     }
 

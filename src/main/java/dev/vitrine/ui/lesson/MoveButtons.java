@@ -91,7 +91,7 @@ final class MoveButtons extends FlowPane {
                             all.stream().map(each -> item(each, button)).toArray(MenuItem[]::new)),
                     button);
         } else if (!all.isEmpty()) {
-            source.run(all.getFirst().thing(), all.getFirst().offer().id(), button);
+            source.run(all.getFirst().subject(), all.getFirst().offer().id(), button);
         }
     }
 
@@ -102,7 +102,7 @@ final class MoveButtons extends FlowPane {
         item.setId("choose-" + move.text().replaceAll("[^A-Za-z0-9]+", "-"));
         item.setMnemonicParsing(false);
         item.setDisable(!offer.isPossible());
-        item.setOnAction(_ -> source.run(move.thing(), offer.id(), button));
+        item.setOnAction(_ -> source.run(move.subject(), offer.id(), button));
         return item;
     }
 

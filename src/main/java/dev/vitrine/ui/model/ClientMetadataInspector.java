@@ -100,7 +100,7 @@ record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
         long lastedMs = last.forMs(nowMs);
         return say(
                 "(was outdated: %s for %s, until %s ago)",
-                say(last.what()),
+                say(last.label()),
                 lastedMs < SEEN_MS ? say("a moment") : NumberFormats.duration(lastedMs),
                 NumberFormats.duration(nowMs - last.untilMs()));
     }

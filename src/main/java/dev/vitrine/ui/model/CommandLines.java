@@ -10,9 +10,9 @@ import java.util.List;
 public final class CommandLines {
     private CommandLines() {}
 
-    /// @param what a description for the menu
+    /// @param description the text of the menu item
     /// @param text the command
-    public record Line(String what, String text) {}
+    public record Line(String description, String text) {}
 
     /// @param bootstrap the brokers' addresses, such as `127.0.0.1:19092,…`
     /// @param topic the topic for the commands

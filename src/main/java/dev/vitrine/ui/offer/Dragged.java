@@ -24,7 +24,7 @@ public record Dragged(Subject.OfReplica replica, String group, boolean isOnBar) 
     /// A drop target, with the offer that a drop there runs.
     ///
     /// @param place the bounds of the target in the drawing
-    public record Drop(Subject thing, Offer offer, Box place) {}
+    public record Drop(Subject subject, Offer offer, Box place) {}
 
     /// Empty if nothing can be dragged from this point.
     public static Optional<Dragged> at(Drawing drawing, double x, double y) {

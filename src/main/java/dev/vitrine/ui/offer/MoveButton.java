@@ -68,7 +68,7 @@ public record MoveButton(Kind kind, String name) {
     }
 
     /// @param text the text of the move's menu item
-    public record Move(String text, Subject thing, Offer offer) {}
+    public record Move(String text, Subject subject, Offer offer) {}
 
     /// The buttons of a puzzle: for the moves of its solutions, and for other moves that it allows.
     public static List<MoveButton> of(Lesson lesson) {

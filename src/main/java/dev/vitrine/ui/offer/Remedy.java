@@ -69,7 +69,7 @@ public record Remedy(Offer offer) {
                 offers.checked(
                         Offer.of(
                                 "repair",
-                                say(cause.words().repair()),
+                                say(cause.phrases().repair()),
                                 new Offer.Faults(cause.repairs()))));
     }
 

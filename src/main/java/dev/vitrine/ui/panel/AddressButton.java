@@ -144,7 +144,7 @@ public final class AddressButton extends SplitMenuButton {
 
     private MenuItem item(CommandLines.Line line) {
         Label text = PanelParts.label(line.text(), Styles.MONO, Styles.MUTED);
-        return item(line.what(), text, () -> copy.accept(line.text()));
+        return item(line.description(), text, () -> copy.accept(line.text()));
     }
 
     private static MenuItem item(String title, Label text, Runnable action) {

@@ -19,19 +19,19 @@ import java.util.List;
 /// impossible item is grey but can still get the focus, so that the menu can give the reason.
 public final class OfferMenu extends ContextMenu {
     private final OfferSource source;
-    private final Subject thing;
+    private final Subject subject;
     private final Node owner;
     private final Label explanation = PanelParts.label("", "v-offer-note");
 
     /// @param owner the node beside which an offer's form opens
-    public OfferMenu(OfferSource source, Subject thing, Node owner) {
+    public OfferMenu(OfferSource source, Subject subject, Node owner) {
         this.source = source;
-        this.thing = thing;
+        this.subject = subject;
         this.owner = owner;
         setId("offer");
         explanation.setId("offer-note");
-        getItems().add(line(PanelParts.label(source.offers().nameOf(thing), Styles.STRONG)));
-        source.offers().of(thing).forEach(each -> getItems().add(item(each)));
+        getItems().add(line(PanelParts.label(source.offers().nameOf(subject), Styles.STRONG)));
+        source.offers().of(subject).forEach(each -> getItems().add(item(each)));
         getItems().addAll(new SeparatorMenuItem(), line(explanation));
         setOnShown(_ -> explain(getItems()));
     }
@@ -53,7 +53,7 @@ public final class OfferMenu extends ContextMenu {
             item = menu;
         } else {
             item = new MenuItem();
-            item.setOnAction(_ -> source.run(thing, offer.id(), owner));
+            item.setOnAction(_ -> source.run(subject, offer.id(), owner));
         }
         item.setMnemonicParsing(false);
         item.setText(offer.text());

@@ -43,7 +43,7 @@ final class SearchPage extends VBox {
     private static final Duration PAUSE = Duration.millis(300);
 
     @FXML private ChoiceField topic;
-    @FXML private TextField words;
+    @FXML private TextField searchField;
     @FXML private Button start;
     @FXML private Label state;
     @FXML private ListView<Hit> hits;
@@ -63,9 +63,9 @@ final class SearchPage extends VBox {
         this.onHit = onHit;
         Fxml.load("search-page.fxml", this);
         pause.setOnFinished(event -> search());
-        words.textProperty().subscribe(pause::playFromStart);
+        searchField.textProperty().subscribe(pause::playFromStart);
         topic.valueProperty().subscribe(pause::playFromStart);
-        words.setOnAction(event -> search());
+        searchField.setOnAction(event -> search());
         start.setOnAction(event -> search());
         hits.setCellFactory(list -> new HitCell());
         hits.setOnKeyPressed(event -> {
@@ -81,7 +81,7 @@ final class SearchPage extends VBox {
     void open(String name) {
         topic.offer(this::topics, name);
         search();
-        words.requestFocus();
+        searchField.requestFocus();
     }
 
     /// Gives the focus back to the list when the user returns from a hit.
@@ -112,7 +112,7 @@ final class SearchPage extends VBox {
             state.setText(say("There is no topic %s.", topic.chosen()));
             return;
         }
-        RecordQuery query = new RecordQuery(words.getText());
+        RecordQuery query = new RecordQuery(searchField.getText());
         RecordSearch search = new RecordSearch(data, snapshot, query);
         running = search;
         state.setText(say("Searching …"));

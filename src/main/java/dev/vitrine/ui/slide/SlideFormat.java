@@ -16,11 +16,11 @@ public enum SlideFormat {
     SVG(english("SVG picture"), OutputKind.SVG),
     GIF(english("Animated GIF"), OutputKind.GIF);
 
-    private final String words;
+    private final String labelTemplate;
     private final OutputKind output;
 
-    SlideFormat(String words, OutputKind output) {
-        this.words = words;
+    SlideFormat(String labelTemplate, OutputKind output) {
+        this.labelTemplate = labelTemplate;
         this.output = output;
     }
 
@@ -32,7 +32,7 @@ public enum SlideFormat {
     }
 
     public String text() {
-        return say(words);
+        return say(labelTemplate);
     }
 
     public OutputKind output() {

@@ -190,7 +190,7 @@ final class CloseUps {
         return new StageMeasure(narrow)
                 .warnings().stream()
                         .filter(each ->
-                                !each.startsWith(LayoutFaults.Kind.ELEMENT_IS_CUT_OFF.words()))
+                                !each.startsWith(LayoutFaults.Kind.ELEMENT_IS_CUT_OFF.label()))
                         .map(each ->
                                 "%s on a phone, %s"
                                         .formatted(where(step), each.replaceFirst("\\.$", "")))

@@ -59,7 +59,7 @@ final class CodeSection {
                 String color = "--ink:" + PageColors.of(named.get(place).colour());
                 html.open("span", "data-phrase", "" + place, "tabindex", "0", "style", color);
             }
-            html.words(line.text() + "\n").closeInline("span");
+            html.plainText(line.text() + "\n").closeInline("span");
         }
         html.close("pre");
     }

@@ -58,7 +58,7 @@ final class CourseIndex {
         html.close("div")
                 .open("div", "id", "course", "data-done", "✓ " + say("done"))
                 .open("label", "id", "finding")
-                .words(say("Search the course"))
+                .plainText(say("Search the course"))
                 .open("input", "id", "search", "type", "search")
                 .close("label")
                 .text(
@@ -134,7 +134,7 @@ final class CourseIndex {
         }
         html.open("section").text("h2", title).text("p", about).open("ul", "class", "cards");
         for (Lesson each : part) {
-            html.open("li", "data-words", hasPictures ? words(each) : "");
+            html.open("li", "data-words", hasPictures ? keywords(each) : "");
             Drawing picture = pictures.get(each.id());
             if (hasPictures && picture != null) {
                 html.open(
@@ -161,16 +161,16 @@ final class CourseIndex {
     }
 
     /// The search keywords of a lesson, in addition to the text of its card.
-    private String words(Lesson lesson) {
+    private String keywords(Lesson lesson) {
         return Stream.of(
                         lesson.tags().stream(),
                         lesson.learnt().stream(),
-                        lesson.explains().stream().flatMap(this::words))
+                        lesson.explains().stream().flatMap(this::keywords))
                 .flatMap(words -> words)
                 .collect(Collectors.joining(" "));
     }
 
-    private Stream<String> words(GlossaryTerm term) {
+    private Stream<String> keywords(GlossaryTerm term) {
         return library.glossary().namesAndSettings(term);
     }
 
@@ -191,7 +191,7 @@ final class CourseIndex {
             html.open(
                             "li",
                             "data-words",
-                            hasEntry ? words(term).collect(Collectors.joining(" ")) : "")
+                            hasEntry ? keywords(term).collect(Collectors.joining(" ")) : "")
                     .open("details")
                     .text("summary", each.text());
             if (hasEntry) {

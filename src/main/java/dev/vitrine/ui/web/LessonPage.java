@@ -316,7 +316,7 @@ public final class LessonPage {
                         say("The right answer: %s", "{0}"))
                 .empty("div", "id", "choices", "role", "group")
                 .open("label", "id", "typing")
-                .words(say("Type a number"))
+                .plainText(say("Type a number"))
                 .open("input", "id", "number", "type", "number", "placeholder", " ")
                 .close("label");
         ending(html, course);

@@ -92,13 +92,13 @@ final class MarkedText {
                                 + ": "
                                 + String.join(
                                         "\n", EntryText.paragraphs(glossary.entry(each.term())));
-                html.words(text.substring(at, begin))
+                html.plainText(text.substring(at, begin))
                         .open("button", "class", "term", "data-term", meaning)
-                        .words(text.substring(begin, end))
+                        .plainText(text.substring(begin, end))
                         .closeInline("button");
                 at = end;
             }
         }
-        html.words(text.substring(at, to));
+        html.plainText(text.substring(at, to));
     }
 }

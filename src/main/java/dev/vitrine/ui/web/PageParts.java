@@ -50,7 +50,7 @@ final class PageParts {
     static void writeDownloadNote(Html html) {
         String address = BuildInfo.current().address();
         html.open("p")
-                .words(onlyReplays() + " ")
+                .plainText(onlyReplays() + " ")
                 .text(
                         "a",
                         address.isEmpty() ? "" : say("Download Vitrine"),
@@ -70,7 +70,7 @@ final class PageParts {
                 say("The file has your first answer to each question. Answers in it: %s", "{0}");
         html.open("div", "id", "saving", "data-course", course)
                 .open("label")
-                .words(say("Your name"))
+                .plainText(say("Your name"))
                 .open("input", "id", "student", "required", "", "maxlength", "" + NAME_CHARS_MAX)
                 .close("label")
                 .text("button", say("Save my answers…"), "id", "save")

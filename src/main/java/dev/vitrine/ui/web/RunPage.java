@@ -246,7 +246,7 @@ public final class RunPage {
                 String why = (say(link.because()) + " " + link.setting()).strip();
                 html.open("li")
                         .text("span", time(link.atMs()), "class", "quiet")
-                        .words(why.isEmpty() ? what : what + ": " + why)
+                        .plainText(why.isEmpty() ? what : what + ": " + why)
                         .close("li");
             }
             html.close("ul").close("div");

@@ -144,7 +144,11 @@ final class StepText {
                         .map(each -> SettingText.value(setting, each))
                         .collect(Collectors.joining(", "));
         html.open("p")
-                .words(SettingText.owner(setting, names) + ": " + SettingText.name(setting) + " = ")
+                .plainText(
+                        SettingText.owner(setting, names)
+                                + ": "
+                                + SettingText.name(setting)
+                                + " = ")
                 .text("b", SettingText.value(setting, now))
                 .text("span", withOthers ? say("(or %s)", others) : "", "class", "quiet")
                 .close("p");
@@ -161,7 +165,7 @@ final class StepText {
             for (DiagnosisCount each : row) {
                 html.open("li", "class", each.isWrong() ? "bad" : "", "title", each.meaning())
                         .text("b", each.text())
-                        .words(each.name())
+                        .plainText(each.name())
                         .close("li");
             }
             html.close("ul");
@@ -186,7 +190,7 @@ final class StepText {
             } else {
                 html.open("span", "data-mark", piece.mark(), "title", piece.meaning());
             }
-            html.words(piece.text()).closeInline("span");
+            html.plainText(piece.text()).closeInline("span");
         }
         html.close("pre");
     }

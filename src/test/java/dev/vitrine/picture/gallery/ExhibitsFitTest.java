@@ -64,7 +64,7 @@ class ExhibitsFitTest {
         Drawing drawing = Canned.draw(Fx.on(exhibit.source()::get), exhibit, width, height);
         String size = " in %.0f×%.0f".formatted(width, height);
         return LayoutFaults.of(drawing, width, height, scale).stream()
-                .map(fault -> new Fault(fault.kind(), fault.what() + size))
+                .map(fault -> new Fault(fault.kind(), fault.details() + size))
                 .toList();
     }
 }

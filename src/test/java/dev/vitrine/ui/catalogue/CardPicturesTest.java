@@ -110,7 +110,7 @@ final class CardPicturesTest {
             assertThat(picture.partitions())
                     .isNotEmpty()
                     .allMatch(partition -> partition.lost().isEmpty());
-            assertThat(drawing.labels()).extracting(Shape.Label::text).contains(picture.words());
+            assertThat(drawing.labels()).extracting(Shape.Label::text).contains(picture.caption());
             assertThat(drawing.shapes()).allMatch(shape -> ROOM.inset(-3).contains(shape.bounds()));
         }
     }
@@ -119,7 +119,7 @@ final class CardPicturesTest {
     void noTwoPicturesAreEqual() {
         List<CardPicture> all =
                 lessons().stream().map(id -> picture(id, LessonLibrary.ENGLISH)).toList();
-        assertThat(all).extracting(CardPicture::words).doesNotContain("").doesNotHaveDuplicates();
+        assertThat(all).extracting(CardPicture::caption).doesNotContain("").doesNotHaveDuplicates();
         assertThat(all).extracting(each -> drawing(each).shapes()).doesNotHaveDuplicates();
     }
 }

@@ -119,7 +119,7 @@ public final class Account {
                     return new AccountLine(
                             Message.of(
                                     "Its membership ended %s {time|times}: %s.",
-                                    each.getValue(), why.what()),
+                                    each.getValue(), why.reason()),
                             why.setting().isEmpty() ? List.of() : List.of(why.setting()),
                             !why.isUsual() || each.getValue() > 1);
                 });

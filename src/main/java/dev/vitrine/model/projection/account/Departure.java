@@ -13,12 +13,12 @@ import java.util.function.Predicate;
 
 /// Explains why a client left its group, from the reason that its coordinator has recorded.
 ///
-/// @param what a clause such as `it was removed after 6 s without a heartbeat`
+/// @param reason a clause such as `it was removed after 6 s without a heartbeat`
 /// @param advice names each possible cause
 /// @param setting the deciding setting, in the spelling of the client's library; empty if several
 ///   may decide
 /// @param isUsual whether a healthy consumer leaves in this way when it ends
-public record Departure(Message what, Message advice, String setting, boolean isUsual) {
+public record Departure(Message reason, Message advice, String setting, boolean isUsual) {
     public static Departure of(Reason why, Library library) {
         String poll = library.spell(Library.POLL_INTERVAL);
         return switch (why) {

@@ -89,7 +89,7 @@ final class ErrorCauses implements Copyable {
                 RequestApi.of(e.api()) == RequestApi.PRODUCE
                                 && !e.injected()
                                 && UnknownOutcome.isUnknownAfter(e.error())
-                        ? Message.of("%s (%s)", e.error(), UnknownOutcome.words(e.error()))
+                        ? Message.of("%s (%s)", e.error(), UnknownOutcome.message(e.error()))
                         : InjectedErrors.name(e.error(), e.injected());
         changes.add(
                 e.atMs(),

@@ -109,7 +109,7 @@ final class Elections implements Copyable {
                             node(now.leader()),
                             moved.why() instanceof Reason.LeaderElectedUncleanly);
             if (!TopicsFold.isInternal(now.topic())) {
-                phase.move(move, move.thing());
+                phase.move(move, move.subject());
                 takeLeader(episode, id, move, now.leader());
             } else if (now.topic().equals(OffsetsTopic.NAME)) {
                 moveCoordinators(phase, now.partition(), move);
@@ -195,6 +195,6 @@ final class Elections implements Copyable {
         leader.episode
                 .reach(Step.CLIENTS_FOLLOW, cluster.controller())
                 .by(new Subject.OfClient(client))
-                .move(leader.move, leader.move.thing());
+                .move(leader.move, leader.move.subject());
     }
 }

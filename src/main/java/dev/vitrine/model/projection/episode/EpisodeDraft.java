@@ -73,9 +73,9 @@ final class EpisodeDraft implements Copyable {
         /// @param scope keeps the moves of one partition in different groups apart
         void move(Move move, Subject scope) {
             moves.merge(
-                    List.of(move.thing(), scope),
+                    List.of(move.subject(), scope),
                     move,
-                    (old, now) -> new Move(old.thing(), old.from(), now.to(), now.isUnclean()));
+                    (old, now) -> new Move(old.subject(), old.from(), now.to(), now.isUnclean()));
         }
 
         private Phase phase() {

@@ -258,7 +258,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                                         client.name(),
                                                         client.group(),
                                                         member.rejoins(),
-                                                        why.what()),
+                                                        why.reason()),
                                                 List.of())
                                         .guessing(why.setting(), why.advice()));
     }

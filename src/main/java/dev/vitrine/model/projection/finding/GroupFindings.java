@@ -235,7 +235,7 @@ record GroupFindings(Snapshot now, GroupView group) {
                         about());
         return Departure.last(now, group.name(), _ -> true)
                 .map(why ->
-                        loop.decidedBy("", Message.of("The last one: %s.", why.what()))
+                        loop.decidedBy("", Message.of("The last one: %s.", why.reason()))
                                 .guessing(why.setting(), why.advice()))
                 .orElse(loop);
     }

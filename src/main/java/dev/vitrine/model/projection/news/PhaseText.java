@@ -285,7 +285,7 @@ public record PhaseText(Message text, Message more, Message aside) {
                         .map(each ->
                                 Message.of(
                                         "Broker %s was the coordinator of %s.",
-                                        broker, name(each.thing())))
+                                        broker, name(each.subject())))
                         .orElse(Message.EMPTY));
     }
 
@@ -342,7 +342,7 @@ public record PhaseText(Message text, Message more, Message aside) {
 
     private static Optional<Move> ofGroups(Phase phase) {
         return phase.moves().stream()
-                .filter(each -> each.thing() instanceof Subject.OfGroup)
+                .filter(each -> each.subject() instanceof Subject.OfGroup)
                 .findFirst();
     }
 
@@ -352,7 +352,7 @@ public record PhaseText(Message text, Message more, Message aside) {
                 .map(each ->
                         Message.of(
                                 "Broker %s becomes the coordinator of %s.",
-                                name(requireNonNull(each.to())), name(each.thing())))
+                                name(requireNonNull(each.to())), name(each.subject())))
                 .orElse(Message.EMPTY);
     }
 

@@ -9,14 +9,14 @@ import java.util.stream.Stream;
 
 /// The root cause of a trouble: a state, such as "broker 3 is paused", or a setting.
 ///
-/// @param words the phrases that name the cause in a sentence, and the label of its repair button
+/// @param phrases name the cause in a sentence, and the label of its repair button
 /// @param subjects the subjects that are in this state
 /// @param repairs the repairs that end the cause, in order; empty if no fault repair ends it
 /// @param setting the responsible setting; empty for none
 /// @param sinceMs when the cause began; 0 if that is not known
 public record Cause(
         Kind kind,
-        FaultCause words,
+        FaultCause phrases,
         List<Subject> subjects,
         List<Fault> repairs,
         String setting,
@@ -73,7 +73,7 @@ public record Cause(
     public Cause withPastText(Message past) {
         return new Cause(
                 kind,
-                new FaultCause(text(), past, words.repair()),
+                new FaultCause(text(), past, phrases.repair()),
                 subjects,
                 repairs,
                 setting,
@@ -82,12 +82,12 @@ public record Cause(
 
     /// A copy of kind `PAST`, with the past text and without repairs.
     public Cause ended() {
-        return of(Kind.PAST, words.past(), setting, sinceMs, subjects.toArray(Subject[]::new));
+        return of(Kind.PAST, phrases.past(), setting, sinceMs, subjects.toArray(Subject[]::new));
     }
 
     /// The clause that follows "because".
     public Message text() {
-        return words.text();
+        return phrases.text();
     }
 
     public List<Integer> nodes() {

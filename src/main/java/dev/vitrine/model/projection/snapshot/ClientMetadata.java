@@ -63,7 +63,7 @@ public record ClientMetadata(
         }
 
         /// The label of the entry: `leader of orders-0` or `its partitions`.
-        public Message what() {
+        public Message label() {
             return about == About.LEADER
                     ? Message.of("leader of %s", id)
                     : Message.of("its partitions");

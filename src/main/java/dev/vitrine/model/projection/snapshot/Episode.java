@@ -84,11 +84,11 @@ public record Episode(
     ///   the group if the group has committed an offset
     /// @param isUnclean whether the new leader was neither in sync nor eligible
     public record Move(
-            Subject thing, @Nullable Subject from, @Nullable Subject to, boolean isUnclean) {
+            Subject subject, @Nullable Subject from, @Nullable Subject to, boolean isUnclean) {
 
         /// Null for a group.
         public @Nullable TopicPartition partition() {
-            return thing instanceof Subject.OfPartition(String topic, int number)
+            return subject instanceof Subject.OfPartition(String topic, int number)
                     ? new TopicPartition(topic, number)
                     : null;
         }
@@ -114,7 +114,7 @@ public record Episode(
 
         public List<Move> movesOfPartitions() {
             return moves.stream()
-                    .filter(each -> each.thing() instanceof Subject.OfPartition)
+                    .filter(each -> each.subject() instanceof Subject.OfPartition)
                     .toList();
         }
     }

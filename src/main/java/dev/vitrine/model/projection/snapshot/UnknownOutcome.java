@@ -31,7 +31,7 @@ public final class UnknownOutcome {
     }
 
     /// The text that tells the user that a record with such an error may be stored.
-    public static Message words(String error) {
+    public static Message message(String error) {
         return error.equals(TIMED_OUT)
                 ? Message.of("no answer in time: it may be stored")
                 : Message.of("not confirmed: it may be stored");

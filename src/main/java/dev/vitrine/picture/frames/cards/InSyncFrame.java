@@ -80,7 +80,7 @@ public final class InSyncFrame {
             Paint wash = Paint.mix(colour, WASH, Colour.STAGE);
             below.add(
                     new Shape.Plate(frame, RADIUS, wash, Paint.of(colour), EDGE, Shape.Dash.SOLID));
-            sign(above, group, frame.union(words(above, frame, text(groups, group))));
+            sign(above, group, frame.union(drawLabel(above, frame, text(groups, group))));
         }
         if (groups.isEmpty()) {
             noMembers(above);
@@ -95,7 +95,7 @@ public final class InSyncFrame {
                         .flatMap(node -> Stream.ofNullable(brokers.card(node)))
                         .findFirst()
                         .orElse(geometry.cards().getFirst());
-        Box box = words(drawing, card.inset(-padding()), replication.inSyncText());
+        Box box = drawLabel(drawing, card.inset(-padding()), replication.inSyncText());
         sign(drawing, List.of(), box);
         if (replication.partition().isOffline()) {
             drawing.sign(
@@ -115,7 +115,7 @@ public final class InSyncFrame {
         return group.equals(groups.getFirst()) ? replication.membersText() : say("also in sync");
     }
 
-    private Box words(DrawingBuilder drawing, Box frame, String whole) {
+    private Box drawLabel(DrawingBuilder drawing, Box frame, String whole) {
         String text = whole;
         if (replication.partition().isOffline() && drawing.pillWidth(text) > frame.width()) {
             text = say("no leader");

@@ -56,7 +56,7 @@ public record MajorityFrame(DrawingBuilder drawing, StageScene scene, Highlight 
         Colour colour = majority.isLost() ? Colour.DANGER_TEXT : Colour.ACCENT;
         Paint wash = Paint.mix(edge, WASH, Colour.STAGE);
         drawing.add(new Shape.Plate(frame, RADIUS, wash, Paint.of(edge), EDGE, Shape.Dash.SOLID));
-        String text = words(majority);
+        String text = label(majority);
         if (drawing.pillWidth(text) > frame.width()) {
             text = say("%s of %s run", majority.running(), majority.all());
         }
@@ -64,7 +64,7 @@ public record MajorityFrame(DrawingBuilder drawing, StageScene scene, Highlight 
         drawing.sign("majority", text, box, SignMeaning.of(Sign.MAJORITY, colour));
     }
 
-    private String words(Majority majority) {
+    private String label(Majority majority) {
         if (!scene.shows(Sign.MAJORITY)) {
             return say("controllers: the active one chooses the leaders");
         }

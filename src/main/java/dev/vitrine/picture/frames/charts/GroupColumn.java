@@ -148,13 +148,13 @@ record GroupColumn(
                 DrawnElement.Role.GROUP,
                 name,
                 isAll ? "ALL" : "SOME",
-                change == null ? name : words(change),
+                change == null ? name : summary(change),
                 box,
                 subject());
     }
 
     /// A one-line summary of the change, for tooltips and screen readers.
-    static String words(LastChange change) {
+    static String summary(LastChange change) {
         long tenths = Math.round(change.longestGapMs() / 100.0);
         String gap =
                 say(

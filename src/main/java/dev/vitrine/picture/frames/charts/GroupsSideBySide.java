@@ -97,7 +97,7 @@ public final class GroupsSideBySide {
                 names.stream()
                         .map(snapshot::group)
                         .filter(Objects::nonNull)
-                        .map(group -> GroupColumn.words(LastChange.of(group, snapshot.atMs())))
+                        .map(group -> GroupColumn.summary(LastChange.of(group, snapshot.atMs())))
                         .toList());
     }
 

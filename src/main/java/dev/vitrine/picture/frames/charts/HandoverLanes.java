@@ -213,7 +213,7 @@ record HandoverLanes(
             return List.of();
         }
         long offset = Math.min(next, log.highWatermark() - 1);
-        contents.want(partition, log, scene.isUp(log.node()), offset, offset + 1);
+        contents.request(partition, log, scene.isUp(log.node()), offset, offset + 1);
         RecordRow row = contents.row(log, offset);
         String who = scene.nameOf(change.clientOf(memberId));
         if (handover.showsChange() && !handover.isWait(to - 1)) {

@@ -335,7 +335,7 @@ public final class StreamsPicture {
     private void button(TurnControl control, Box box) {
         Paint fill = Paint.of(Colour.ACCENT);
         drawing.add(new Shape.Plate(box, 8, fill, null, 0, Shape.Dash.SOLID));
-        String words = drawing.fit(control.words(), box.width() - 4, TextStyle.STRONG);
+        String words = drawing.fit(control.label(), box.width() - 4, TextStyle.STRONG);
         Paint letters = Paint.of(Colour.ON_ACCENT);
         drawing.labelCentred(box.centreX(), box.centreY(), words, TextStyle.STRONG, letters, fill);
         control.place(drawing, box);

@@ -91,7 +91,7 @@ record StreamsTopic(
                         Math.max(0, log.logEndOffset() - columns),
                         columns);
         boolean isUp = scene.isUp(log.node());
-        contents.want(partition, log, isUp, window.from(), window.to());
+        contents.request(partition, log, isUp, window.from(), window.to());
         LogRow row =
                 new LogRow(
                         log,

@@ -41,16 +41,16 @@ record BatchCosts(NoteOnCard note, Colour colour, double rate) {
         List<CardPart> lines = new ArrayList<>();
         Costs costs = batching.costs();
         if (costs.isKnown()) {
-            lines.addAll(note.words(requests(costs), TextStyle.TITLE, Colour.TEXT));
+            lines.addAll(note.wrappedLines(requests(costs), TextStyle.TITLE, Colour.TEXT));
             if (costs.waitMs() >= SECOND_MS) {
                 long rounded = Math.round((double) costs.waitMs() / SECOND_MS) * SECOND_MS;
                 String waited = say("a record was pending about %s", Durations.of(rounded));
-                lines.addAll(note.words(waited, TextStyle.TITLE, Colour.TEXT));
+                lines.addAll(note.wrappedLines(waited, TextStyle.TITLE, Colour.TEXT));
             }
         }
         if (batching.before().isKnown()) {
             String before = say("before: %s", requests(batching.before()));
-            lines.addAll(note.words(before, TextStyle.BODY, Colour.MUTED));
+            lines.addAll(note.wrappedLines(before, TextStyle.BODY, Colour.MUTED));
         }
         return lines;
     }

@@ -58,9 +58,9 @@ record ChangedLog(DrawingBuilder drawing, StageScene scene, StageClient client, 
         List<CardPart> lines = new ArrayList<>();
         if (scene.options().explains(Term.AUTO_OFFSET_RESET)) {
             String reset = new ShownConsumer(view.settings()).reset();
-            lines.addAll(words(ShownConsumer.RESET + "=" + reset, Colour.TEXT));
+            lines.addAll(wrappedLines(ShownConsumer.RESET + "=" + reset, Colour.TEXT));
         }
-        lines.addAll(words(say("the log has changed: it gave up"), Colour.DANGER_TEXT));
+        lines.addAll(wrappedLines(say("the log has changed: it gave up"), Colour.DANGER_TEXT));
         return lines;
     }
 
@@ -75,7 +75,8 @@ record ChangedLog(DrawingBuilder drawing, StageScene scene, StageClient client, 
                     lines.add(line(each, each.offset() >= next.offset()));
                 }
                 String offset = NumberFormats.grouped(next.offset());
-                lines.addAll(words(say("went back to offset %s", offset), Colour.WARNING_TEXT));
+                lines.addAll(
+                        wrappedLines(say("went back to offset %s", offset), Colour.WARNING_TEXT));
                 read.subList(turn, read.size()).forEach(each -> lines.add(line(each, false)));
                 return lines;
             }
@@ -83,7 +84,7 @@ record ChangedLog(DrawingBuilder drawing, StageScene scene, StageClient client, 
         return List.of();
     }
 
-    private List<CardPart> words(String text, Colour colour) {
+    private List<CardPart> wrappedLines(String text, Colour colour) {
         return CardPart.Line.wrapped(
                 drawing, text, TextStyle.STRONG, colour, CardNote.inner(width));
     }

@@ -97,7 +97,7 @@ public record ClientOutline(
         drawing.sign("outline-" + client, name, box, SignMeaning.ofThing(Colour.TEXT, about));
         double y = box.centreY();
         if (start != null) {
-            String words = drawing.fit(start.words(), box.width() - PADDING, TextStyle.NAME);
+            String words = drawing.fit(start.label(), box.width() - PADDING, TextStyle.NAME);
             drawing.labelCentred(
                     box.centreX(), y, words, TextStyle.NAME, Paint.of(Colour.TEXT), ground);
             start.place(drawing, box);

@@ -66,7 +66,7 @@ public sealed interface ColumnItem
     /// The placeholder of an empty column.
     ///
     /// @param button the command for a click; null if the stage takes no clicks
-    record Empty(String words, @Nullable StageButton button) implements ColumnItem {
+    record Empty(String label, @Nullable StageButton button) implements ColumnItem {
         private static final double HEIGHT = 48;
 
         /// From the middle to each of the two lines of a button.
@@ -91,7 +91,7 @@ public sealed interface ColumnItem
         @Override
         public void draw(
                 DrawingBuilder drawing, Box box, Highlight highlight, ClientPlaces places) {
-            try (var _ = drawing.as(ShapeKey.of("empty-" + words))) {
+            try (var _ = drawing.as(ShapeKey.of("empty-" + label))) {
                 draw(drawing, box);
             }
         }
@@ -101,7 +101,7 @@ public sealed interface ColumnItem
             Paint edge = Paint.of(Colour.CARD_BORDER);
             drawing.add(
                     new Shape.Plate(box, ClientCard.RADIUS, ground, edge, 1.5, Shape.Dash.DASHED));
-            String shown = drawing.fit(words, box.width() - 12, TextStyle.BODY);
+            String shown = drawing.fit(label, box.width() - 12, TextStyle.BODY);
             drawing.labelCentred(
                     box.centreX(),
                     box.centreY() - (button == null ? 0 : LINE),
@@ -123,7 +123,7 @@ public sealed interface ColumnItem
                         new DrawnElement(
                                         produces ? "first-producer" : "first-consumer",
                                         DrawnElement.Role.BUTTON,
-                                        words,
+                                        label,
                                         "",
                                         say(produces ? "New producer" : "New consumer"),
                                         box)

@@ -40,7 +40,7 @@ record CommitRule(DrawingBuilder drawing, StageScene scene, StageClient consumer
         String words =
                 hasWorker
                         ? say("It commits in poll(), while a worker thread does the work.")
-                        : words(view, CommitRule::words);
+                        : describe(view, CommitRule::describe);
         if (words.isEmpty()) {
             return List.of();
         }
@@ -55,11 +55,11 @@ record CommitRule(DrawingBuilder drawing, StageScene scene, StageClient consumer
                         meaning,
                         hasWorker
                                 ? say("has a worker thread")
-                                : words(view, CommitRule::fewWords)));
+                                : describe(view, CommitRule::describeBriefly)));
     }
 
     /// The text for the consumer's commit rule; empty if the rule is not known.
-    private static String words(ClientView view, Function<Commit, String> form) {
+    private static String describe(ClientView view, Function<Commit, String> form) {
         if (new ShownConsumer(view.settings()).commitsInTransactions()) {
             return say("Its offset is part of the transaction.");
         }
@@ -71,7 +71,7 @@ record CommitRule(DrawingBuilder drawing, StageScene scene, StageClient consumer
         return "";
     }
 
-    private static String words(Commit commit) {
+    private static String describe(Commit commit) {
         return switch (commit) {
             case AUTO -> say("It commits by itself, but only when it asks for more records.");
             case BEFORE_PROCESSING -> say("It commits first, and then it works.");
@@ -80,7 +80,7 @@ record CommitRule(DrawingBuilder drawing, StageScene scene, StageClient consumer
         };
     }
 
-    private static String fewWords(Commit commit) {
+    private static String describeBriefly(Commit commit) {
         return switch (commit) {
             case AUTO -> say("commits automatically");
             case BEFORE_PROCESSING -> say("1. commit, 2. process");

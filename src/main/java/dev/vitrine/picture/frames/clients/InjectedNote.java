@@ -30,7 +30,7 @@ record InjectedNote(NoteOnCard note) {
         }
         List<CardPart> lines =
                 new ArrayList<>(
-                        note.words(
+                        note.wrappedLines(
                                 say("got an injected error"),
                                 TextStyle.STRONG,
                                 Colour.DANGER_TEXT));

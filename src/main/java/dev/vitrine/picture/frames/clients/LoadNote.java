@@ -27,7 +27,7 @@ record LoadNote(NoteOnCard note, Colour colour) {
         double share = (double) bytes(note.client()) / Math.max(1, all);
         List<CardPart> lines =
                 new ArrayList<>(
-                        note.words(
+                        note.wrappedLines(
                                 say("%s % of all bytes", Math.round(100 * share)),
                                 TextStyle.TITLE,
                                 Colour.TEXT));

@@ -28,13 +28,13 @@ record NoteOnCard(DrawingBuilder drawing, StageScene scene, ClientView client, d
     }
 
     /// Wraps a text into lines of the note's inner width.
-    List<CardPart> words(String text, TextStyle style, Colour colour) {
+    List<CardPart> wrappedLines(String text, TextStyle style, Colour colour) {
         return CardPart.Line.wrapped(drawing, text, style, colour, CardNote.inner(width));
     }
 
     /// A note with one sentence in its colour.
     List<CardPart> of(Sign sign, Colour colour, String text) {
-        return of(sign, colour, words(text, TextStyle.STRONG, colour));
+        return of(sign, colour, wrappedLines(text, TextStyle.STRONG, colour));
     }
 
     List<CardPart> of(Sign sign, Colour colour, List<CardPart> lines) {

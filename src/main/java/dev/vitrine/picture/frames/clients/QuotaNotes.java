@@ -77,9 +77,10 @@ public record QuotaNotes(NoteOnCard note, StageClient client) {
         }
         List<CardPart> lines =
                 new ArrayList<>(
-                        note.words(quotaOwnerLabel(quota.entity()), TextStyle.BODY, Colour.TEXT));
+                        note.wrappedLines(
+                                quotaOwnerLabel(quota.entity()), TextStyle.BODY, Colour.TEXT));
         lines.addAll(
-                note.words(
+                note.wrappedLines(
                         say("%s bytes a second", String.valueOf(quota.value())),
                         TextStyle.STRONG,
                         colour));

@@ -37,8 +37,10 @@ record RemainderNote(NoteOnCard note, Colour colour, RecordContents contents) {
         }
         int count = topic.partitions().size();
         List<CardPart> lines = new ArrayList<>();
-        lines.addAll(note.words(say("hash of the key ÷ %s", count), TextStyle.STRONG, Colour.TEXT));
-        lines.addAll(note.words(say("remainder → partition"), TextStyle.BODY, Colour.TEXT));
+        lines.addAll(
+                note.wrappedLines(
+                        say("hash of the key ÷ %s", count), TextStyle.STRONG, Colour.TEXT));
+        lines.addAll(note.wrappedLines(say("remainder → partition"), TextStyle.BODY, Colour.TEXT));
         Map<String, Integer> firstPartitions = new LinkedHashMap<>();
         new KeyedRecords(note.scene(), contents)
                 .of(note.client().name())

@@ -59,7 +59,7 @@ record StartNote(NoteOnCard note, StageClient consumer) {
         }
         String outcome = outcome(PLACES.get(reset), detail == ClientDetail.FULL);
         if (!outcome.isEmpty() && detail.compareTo(ClientDetail.LOW) < 0) {
-            lines.addAll(note.words(outcome, TextStyle.STRONG, Colour.TEXT));
+            lines.addAll(note.wrappedLines(outcome, TextStyle.STRONG, Colour.TEXT));
         }
         return note.of(Sign.START, colour, lines);
     }

@@ -57,7 +57,8 @@ record TableNote(NoteOnCard note, StageClient consumer, RecordContents contents)
         Map<String, String> table = table(source);
         List<CardPart> lines =
                 new ArrayList<>(
-                        note.words(say("its table of last values:"), TextStyle.BODY, Colour.TEXT));
+                        note.wrappedLines(
+                                say("its table of last values:"), TextStyle.BODY, Colour.TEXT));
         Set<String> stored = table.isEmpty() ? null : storedKeys();
         // A wrong row has the colour of the note about it.
         table.forEach((key, value) ->

@@ -52,7 +52,7 @@ record Clause(
         return sign != null && sign.has(trait);
     }
 
-    Subject thing() {
+    Subject subject() {
         return about.isEmpty() ? new Subject.OfCluster() : about.getFirst();
     }
 

@@ -58,7 +58,7 @@ public final class DescriptionLayout {
         for (int count = 1; ; count++) {
             long version = contents.version();
             Drawing drawing = layout.apply(ample);
-            var _ = contents.ask();
+            var _ = contents.sendRequests();
             if (contents.version() == version || count == LAYOUTS_MAX) {
                 return drawing;
             }

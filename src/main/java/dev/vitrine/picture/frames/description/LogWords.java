@@ -115,7 +115,7 @@ record LogWords(LogRow row, List<Cell> cells) {
     }
 
     /// The text for one of the [#known] cells, such as `3 key Ann, “pizza”`.
-    String words(Cell cell) {
+    String cellText(Cell cell) {
         String words =
                 cell.offset()
                         + " "

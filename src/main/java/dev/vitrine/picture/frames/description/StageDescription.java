@@ -87,7 +87,7 @@ public final class StageDescription {
                                 || !scene.options().isLesson())
                 .sorted(Comparator.comparing(each -> each.sign() != Sign.STATE))
                 .forEach(each ->
-                        open.computeIfAbsent(each.thing(), _ -> new ArrayList<>()).add(each));
+                        open.computeIfAbsent(each.subject(), _ -> new ArrayList<>()).add(each));
     }
 
     /// @param summary the first line
@@ -116,7 +116,7 @@ public final class StageDescription {
                         clauses(
                                 new Subject.OfCluster(),
                                 summary,
-                                hasAllTopics ? "" : scene.leftOut().words(scene.snapshot())),
+                                hasAllTopics ? "" : scene.leftOut().label(scene.snapshot())),
                         "; "));
         StageClient.left(scene).forEach(this::client);
         scene.nodes().forEach(this::node);
@@ -293,9 +293,9 @@ public final class StageDescription {
                 log.known().stream()
                         .collect(
                                 Collectors.partitioningBy(
-                                        cell -> listed.contains(log.words(cell))));
+                                        cell -> listed.contains(log.cellText(cell))));
         List<String> records =
-                isListed.getOrDefault(false, List.of()).stream().map(log::words).toList();
+                isListed.getOrDefault(false, List.of()).stream().map(log::cellText).toList();
         listed.addAll(records);
         String same = say("contents as listed above");
         List<Clause> equal =

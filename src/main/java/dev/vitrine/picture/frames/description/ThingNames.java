@@ -52,12 +52,12 @@ record ThingNames(StageScene scene) {
         // Strip the group's name from its flag's text, because the sentence already begins with
         // that name.
         String name =
-                clause.thing() instanceof Subject.OfGroup(String group)
+                clause.subject() instanceof Subject.OfGroup(String group)
                         ? scene.nameOf(group) + ": "
                         : "";
         String text = clause.text().substring(clause.text().startsWith(name) ? name.length() : 0);
         if (clause.sign() == Sign.ANSWER
-                && clause.thing() instanceof Subject.OfReplica
+                && clause.subject() instanceof Subject.OfReplica
                 && clause.about().getLast() instanceof Subject.OfClient) {
             // The sign stands for the answers of several leaders, which come in any order. So it
             // belongs to the client.

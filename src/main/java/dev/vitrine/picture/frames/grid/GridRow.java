@@ -71,7 +71,7 @@ public record GridRow(
     }
 
     /// The first line for labels.
-    Box words(Box column) {
+    Box labelLine(Box column) {
         return isLarge ? line(column, laneIn() + 2, LINE) : cells(column);
     }
 

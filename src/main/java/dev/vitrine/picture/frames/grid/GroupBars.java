@@ -139,7 +139,7 @@ final class GroupBars {
                             }
                         });
         if (isStacked && !scene.options().isLesson()) {
-            words(bar, group, id, line, on);
+            addNotes(bar, group, id, line, on);
         }
         return isStacked ? box : null;
     }
@@ -267,7 +267,7 @@ final class GroupBars {
 
     /// Adds the bar's notes: the committed offset below the bar, and missed or held-back records
     /// above it.
-    private void words(GroupBar bar, GroupView group, TopicPartition id, Box line, Paint on) {
+    private void addNotes(GroupBar bar, GroupView group, TopicPartition id, Box line, Paint on) {
         Subject[] about = {new Subject.OfGroup(group.name()), bar.replica()};
         String at = id + "-" + group.name();
         if (!group.isShared() && bar.committed() >= 0) {

@@ -85,7 +85,7 @@ final class ReplicaCells {
         Box whole =
                 row.isSpread()
                         ? row.band(column).union(row.belowBand(column))
-                        : row.isLarge() ? cells.union(row.words(cells)) : cells;
+                        : row.isLarge() ? cells.union(row.labelLine(cells)) : cells;
         if (row.isSpread() && !isInBand) {
             panel(row, node);
         }
@@ -124,7 +124,7 @@ final class ReplicaCells {
         if (isInBand) {
             records(row, node, row.belowBand(cells), LogLines.NONE, signs);
         } else if (row.isLarge()) {
-            records(row, node, row.words(cells), row.parts().lines(), signs);
+            records(row, node, row.labelLine(cells), row.parts().lines(), signs);
         } else {
             thin.draw(row, node, signs);
         }
@@ -210,7 +210,7 @@ final class ReplicaCells {
                         SignMeaning.ofWords(Colour.MUTED, replica),
                         say("on broker %s", node.id())),
                 List.of(Place.leftIn(words, grid.ground(node))));
-        return List.of(row.words(GridFrame.inner(frame.column(node.id()))), words);
+        return List.of(row.labelLine(GridFrame.inner(frame.column(node.id()))), words);
     }
 
     private void records(

@@ -165,7 +165,8 @@ record RowLabels(Grid grid) {
                                                                                                         .id()))
                                                                         .inset(2)))
                                         .map(it ->
-                                                Place.rightIn(row.words(it), Paint.of(Colour.CARD)))
+                                                Place.rightIn(
+                                                        row.labelLine(it), Paint.of(Colour.CARD)))
                                         .toList());
             } else if (row.isLarge()) {
                 // Above the name, a note would seem to belong to the row before.

@@ -363,7 +363,7 @@ public interface CardPart {
             Paint edge = Paint.of(stops ? Colour.DANGER : Colour.ACCENT);
             Paint colour = Paint.of(stops ? Colour.DANGER_TEXT : Colour.ON_ACCENT);
             drawing.add(new Shape.Plate(box, 8, fill, edge, 1.5, Shape.Dash.SOLID));
-            String words = stops ? "× " + control.words() : control.words();
+            String words = stops ? "× " + control.label() : control.label();
             double room = box.width() - 8;
             TextStyle style =
                     drawing.width(words, TextStyle.STRONG) <= room

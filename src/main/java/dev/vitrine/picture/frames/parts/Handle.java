@@ -18,9 +18,7 @@ import java.util.List;
 
 /// A button on a client's card in free play. A click runs the entry of the client's menu whose id
 /// is `offer`.
-///
-/// @param words the tooltip
-public record Handle(String client, String offer, Shape.Glyph glyph, String words) {
+public record Handle(String client, String offer, Shape.Glyph glyph, String tooltip) {
     public static final double PITCH = 20;
 
     private static final double SIDE = 18;
@@ -107,9 +105,9 @@ public record Handle(String client, String offer, Shape.Glyph glyph, String word
                 new DrawnElement(
                                 (offer.equals("kill") ? "crash" : offer) + "-" + client,
                                 DrawnElement.Role.BUTTON,
-                                words,
+                                tooltip,
                                 "",
-                                words,
+                                tooltip,
                                 box)
                         .with(new StageButton.Offer(new Subject.OfClient(client), offer)));
     }

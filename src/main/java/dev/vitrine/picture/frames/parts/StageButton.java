@@ -12,7 +12,7 @@ public sealed interface StageButton extends DrawnElement.Value {
     record AddConsumer() implements StageButton {}
 
     /// Runs the entry with this id in the subject's menu.
-    record Offer(Subject thing, String id) implements StageButton {}
+    record Offer(Subject subject, String id) implements StageButton {}
 
     /// Opens a list of the clients and groups that do not fit on the stage.
     record More(List<Hidden> hidden) implements StageButton {}

@@ -331,7 +331,7 @@ public record StageLogs(
                         || (window.detail() == Detail.SQUARE
                                 && (scene.options().isLesson() || !log.transactions().isEmpty()));
         if (needsRecords) {
-            contents.want(partition, log, node.isUp(), window.from(), window.to());
+            contents.request(partition, log, node.isUp(), window.from(), window.to());
         }
         List<LogMark> marks = new ArrayList<>();
         if (showsHighWatermark(node)) {

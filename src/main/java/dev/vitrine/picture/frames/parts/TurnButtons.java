@@ -66,8 +66,8 @@ public final class TurnButtons {
             String name = scene.nameOf(control.client());
             String text =
                     scene.snapshot().client(control.client()) == null
-                            ? control.words()
-                            : name + ": " + control.words();
+                            ? control.label()
+                            : name + ": " + control.label();
             texts.put(control.index(), text);
             width += width(drawing, text) + GAP;
         }

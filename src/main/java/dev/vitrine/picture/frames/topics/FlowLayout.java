@@ -217,7 +217,7 @@ public final class FlowLayout implements DrawingSource {
                     Paint.of(Colour.STAGE));
             bottom += NOTE;
         }
-        isWaiting = contents.ask() || contents.version() != version;
+        isWaiting = contents.sendRequests() || contents.version() != version;
         double height = bottom + Math.max(foot, MARGIN);
         return Math.max(input.height(), height);
     }

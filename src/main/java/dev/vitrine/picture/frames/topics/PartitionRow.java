@@ -136,7 +136,7 @@ final class PartitionRow {
         }
         long from = Math.max(shown.logStartOffset(), first(COLUMNS_MAX));
         long to = Math.min(shown.logEndOffset(), from + COLUMNS_MAX);
-        sheet.contents().want(partition, shown, isUp(shown), from, to);
+        sheet.contents().request(partition, shown, isUp(shown), from, to);
         return LongStream.range(from, to)
                 .mapToObj(offset -> sheet.contents().row(shown, offset))
                 .filter(Objects::nonNull)
@@ -199,7 +199,7 @@ final class PartitionRow {
                         new ReplicaWords());
         LogDrawing drawn = new LogDrawing(row, track);
         if (needsRecords) {
-            sheet.contents().want(partition, shown, isUp(shown), window.from(), window.to());
+            sheet.contents().request(partition, shown, isUp(shown), window.from(), window.to());
         }
         drawn.draw(sheet.input().highlight());
         if (isReferenced) {

@@ -86,7 +86,7 @@ public record RefusedLines(
         double toBrokers = atLeft ? 1 : -1;
         double from = atLeft ? geometry.clients().right() : geometry.groups().x();
         double to = atLeft ? geometry.brokers().x() : geometry.brokers().right();
-        WrappedPill pill = words(denial, Math.abs(to - from) - BEND - SPACING);
+        WrappedPill pill = label(denial, Math.abs(to - from) - BEND - SPACING);
         double y = Math.round(own.centreY());
         Box box =
                 pill.at(
@@ -154,7 +154,7 @@ public record RefusedLines(
         return StageGeometry.clamp(y, card.y() + BAR, card.bottom() - BAR);
     }
 
-    private WrappedPill words(Denial denial, double width) {
+    private WrappedPill label(Denial denial, double width) {
         List<String> whole =
                 switch (denial) {
                     case Denial.OfLogin login when login.why() instanceof Reason.PasswordWrong ->

@@ -129,7 +129,7 @@ public record RequestBarriers(
         bars.forEach((each, its) -> its.forEach(bar -> LineMarks.bar(drawing, bar, colour(each))));
         // Draw the labels last, so that they avoid all bars and wires.
         Set<String> written = new HashSet<>();
-        bars.forEach((each, its) -> words(each, Box.union(its), written));
+        bars.forEach((each, its) -> drawLabel(each, Box.union(its), written));
     }
 
     private Barrier held(Ends ends, RequestApi api) {
@@ -213,7 +213,7 @@ public record RequestBarriers(
     /// @param all the box around the barrier's bars
     /// @param written the labels drawn so far, by broker and side. The members of a group need the
     ///   same label only once
-    private void words(Barrier barrier, Box all, Set<String> written) {
+    private void drawLabel(Barrier barrier, Box all, Set<String> written) {
         Ends ends = barrier.ends;
         boolean atLeft = barrier.atLeft;
         Colour colour = colour(barrier);

@@ -70,13 +70,14 @@ public record RecordDots(
     /// in its log yet.
     ///
     /// @param now the snapshot without the delays of `RecordFlow`
-    public static void want(RecordContents contents, Snapshot now, List<Transfer> transfers) {
+    public static void requestContents(
+            RecordContents contents, Snapshot now, List<Transfer> transfers) {
         for (Transfer transfer : transfers) {
             PartitionView partition =
                     now.partition(transfer.id().topic(), transfer.id().partition());
             ReplicaView log = partition == null ? null : partition.log(transfer.node());
             if (transfer.kind() == Kind.SEND && partition != null && log != null) {
-                contents.want(
+                contents.request(
                         partition, log, true, Math.max(0, transfer.to() - READ_MAX), transfer.to());
             }
         }

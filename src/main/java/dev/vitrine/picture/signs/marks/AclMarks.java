@@ -68,7 +68,7 @@ public record AclMarks(DrawingBuilder drawing, StageScene scene) {
         if (removed != null
                 && removed.covers(AclRule.TOPIC, id.topic())
                 && scene.options().isLesson()) {
-            all.add(new Words(say("removed: %s", words(removed)), Colour.WARNING_TEXT));
+            all.add(new Words(say("removed: %s", label(removed)), Colour.WARNING_TEXT));
         }
         for (int i = 0; i < all.size() && width(all.subList(0, i + 1)) <= room; i++) {
             Words each = all.get(i);
@@ -104,11 +104,11 @@ public record AclMarks(DrawingBuilder drawing, StageScene scene) {
     public static List<Words> named(List<AclRule> acls) {
         return acls.stream()
                 .map(acl ->
-                        new Words(words(acl), acl.allows() ? Colour.GOOD_TEXT : Colour.DANGER_TEXT))
+                        new Words(label(acl), acl.allows() ? Colour.GOOD_TEXT : Colour.DANGER_TEXT))
                 .toList();
     }
 
-    private static String words(AclRule acl) {
+    private static String label(AclRule acl) {
         return say(
                 acl.allows() ? "%s may %s" : "%s may not %s",
                 acl.user(),

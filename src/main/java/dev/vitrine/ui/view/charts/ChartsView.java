@@ -62,11 +62,11 @@ public final class ChartsView implements View {
         FIVE_MINUTES(english("5 min"), 300_000),
         HOUR("1 h", 3_600_000);
 
-        private final String words;
+        private final String labelTemplate;
         private final long millis;
 
-        Window(String words, long millis) {
-            this.words = words;
+        Window(String labelTemplate, long millis) {
+            this.labelTemplate = labelTemplate;
             this.millis = millis;
         }
     }
@@ -144,11 +144,11 @@ public final class ChartsView implements View {
         List<Node> tools = new ArrayList<>();
         for (Window each : Window.values()) {
             ToggleButton button = new ToggleButton();
-            LiveText.setText(button, each.words);
+            LiveText.setText(button, each.labelTemplate);
             button.setId("charts-" + each.name().toLowerCase(Locale.ROOT));
             LiveText.keep(
                     button.accessibleTextProperty(),
-                    () -> say("Show the last %s", say(each.words)));
+                    () -> say("Show the last %s", say(each.labelTemplate)));
             button.setUserData(each);
             button.setToggleGroup(group);
             button.setSelected(each == window);

@@ -202,7 +202,7 @@ record LogsPage(
                         + (follows ? " · " + say("following the end") : "")
                         + (highlight.of(partition.id()).isEmpty()
                                 ? ""
-                                : " · " + say("highlighted: %s", highlight.what()));
+                                : " · " + say("highlighted: %s", highlight.description()));
         String fitting = builder.fit(state, layout.right - x - 14, TextStyle.BODY);
         x = builder.label(x + 14, y, fitting, TextStyle.BODY, Colour.MUTED, GROUND);
         new LogLegend(builder, input.palette(), comparison, cache, layout.window, GROUND)

@@ -66,7 +66,7 @@ public final class StageRecords implements RecordContents {
     }
 
     @Override
-    public void want(PartitionView partition, ReplicaView log, boolean up, long from, long to) {
+    public void request(PartitionView partition, ReplicaView log, boolean up, long from, long to) {
         if (up || port.isPast()) {
             boolean leads = partition.leader() == log.node();
             Request request = new Request(log, up, leads, from, to);
@@ -77,7 +77,7 @@ public final class StageRecords implements RecordContents {
     }
 
     @Override
-    public boolean ask() {
+    public boolean sendRequests() {
         if (requests.isEmpty()) {
             return false;
         }

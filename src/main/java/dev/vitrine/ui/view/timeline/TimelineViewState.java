@@ -23,7 +23,7 @@ final class TimelineViewState {
     private double spanMs = SPAN_MS;
     private double endMs;
     private boolean follows = true;
-    private String words = "";
+    private String searchText = "";
     private boolean errorsOnly;
 
     /// The axis of the last drawing.
@@ -79,11 +79,11 @@ final class TimelineViewState {
     }
 
     void filter(String text) {
-        words = text.strip().toLowerCase(Locale.ROOT);
+        searchText = text.strip().toLowerCase(Locale.ROOT);
     }
 
     String filter() {
-        return words;
+        return searchText;
     }
 
     void errorsOnly(boolean only) {
@@ -91,7 +91,7 @@ final class TimelineViewState {
     }
 
     boolean isFiltered() {
-        return errorsOnly || !words.isEmpty();
+        return errorsOnly || !searchText.isEmpty();
     }
 
     /// Whether a request passes the filter. Every word must occur in its API, client, node, error
@@ -100,10 +100,10 @@ final class TimelineViewState {
         if (errorsOnly && !message.isError()) {
             return false;
         }
-        if (words.isEmpty()) {
+        if (searchText.isEmpty()) {
             return true;
         }
-        for (String word : words.split("\\s+")) {
+        for (String word : searchText.split("\\s+")) {
             if (!names(message, word)) {
                 return false;
             }

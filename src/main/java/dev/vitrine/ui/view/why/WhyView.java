@@ -268,7 +268,8 @@ public final class WhyView implements View {
         canvas.drawing.add(
                 new Shape.Dot(dot, y, DOT, Paint.of(colour), TextCanvas.GROUND, DOT + 3));
         TextStyle style = shown.depth() == 0 ? TextStyle.STRONG : TextStyle.BODY;
-        words(canvas, dot + DOT + 8, y, shown.text(), style, shown.reason(), shown.setting());
+        drawSentence(
+                canvas, dot + DOT + 8, y, shown.text(), style, shown.reason(), shown.setting());
         String more = (shown.reason() + " " + shown.setting()).strip();
         canvas.drawing.add(
                 new DrawnElement(
@@ -414,7 +415,7 @@ public final class WhyView implements View {
         canvas.text(x + SPINE + 6, y, TIME - 8, time, TextStyle.SMALL, Colour.MUTED);
         String words = say(index == 0 ? of.first : "because %s", link.message());
         TextStyle style = row == 0 ? TextStyle.STRONG : TextStyle.BODY;
-        words(
+        drawSentence(
                 canvas,
                 x + SPINE + 6 + TIME,
                 y,
@@ -434,7 +435,7 @@ public final class WhyView implements View {
                         .with(hasEarlier ? new WhyLink(link.seq()) : null));
     }
 
-    private static void words(
+    private static void drawSentence(
             TextCanvas canvas,
             double left,
             double y,

@@ -26,7 +26,7 @@ final class HexDump {
     private static final int OFFSET_DIGITS = 4;
 
     private final DrawingBuilder drawing;
-    private final FieldText words;
+    private final FieldText fieldText;
     private final WireViewState.@Nullable Range marked;
     private final DecodedFrame frame;
     private final byte[] bytes;
@@ -34,13 +34,13 @@ final class HexDump {
 
     HexDump(
             DrawingBuilder drawing,
-            FieldText words,
+            FieldText fieldText,
             WireViewState.@Nullable Range marked,
             DecodedFrame frame,
             byte[] bytes,
             int perRow) {
         this.drawing = drawing;
-        this.words = words;
+        this.fieldText = fieldText;
         this.marked = marked;
         this.frame = frame;
         this.bytes = bytes;
@@ -130,7 +130,7 @@ final class HexDump {
                                 DrawnElement.Role.NOTE,
                                 hex.toString(),
                                 isMarked ? "MARKED" : field.kind().name(),
-                                words.tip(field),
+                                fieldText.tip(field),
                                 hexBox)
                         .with(new WireViewState.Range(field.from(), field.to())));
     }

@@ -50,7 +50,7 @@ public final class WireDrawing {
     private final WireViewState viewState;
     private final DrawingInput input;
     private final DrawingBuilder drawing;
-    private final FieldText words;
+    private final FieldText fieldText;
 
     WireDrawing(
             WireView.Decoded decoded,
@@ -61,7 +61,7 @@ public final class WireDrawing {
         this.viewState = viewState;
         this.input = input;
         this.drawing = new DrawingBuilder(measure);
-        this.words = new FieldText(WireView.topicNames(input.snapshot()));
+        this.fieldText = new FieldText(WireView.topicNames(input.snapshot()));
     }
 
     static Drawing nothing(DrawingInput input, TextMeasure measure) {
@@ -224,7 +224,7 @@ public final class WireDrawing {
                         input.height() - 4,
                         1,
                         Paint.of(Colour.CARD_BORDER)));
-        HexDump dump = new HexDump(drawing, words, viewState.marked(), frame, bytes, perRow);
+        HexDump dump = new HexDump(drawing, fieldText, viewState.marked(), frame, bytes, perRow);
         int hexTop = viewState.hexTop(dump.rows(), room, dump.markedRow());
         dump.draw(hexTop, room, hexX, top);
         scrollBar(hexTop, room, dump.rows(), top, input.width() - 6);
@@ -329,7 +329,7 @@ public final class WireDrawing {
         if (!fitted.isEmpty()) {
             x = drawing.label(x, centre, fitted, TextStyle.MONO, valueColour, on) + 8;
         }
-        String note = words.note(field);
+        String note = fieldText.note(field);
         String fittedNote = drawing.fit(note, valueRight - x - 8, TextStyle.SMALL);
         if (!fittedNote.isEmpty()) {
             boolean isError = field.name().endsWith("rrorCode") && !field.value().equals("0");
@@ -344,7 +344,7 @@ public final class WireDrawing {
                                 DrawnElement.Role.NOTE,
                                 field.name() + " " + value,
                                 isMarked ? "MARKED" : field.kind().name(),
-                                words.tip(field),
+                                fieldText.tip(field),
                                 box)
                         .with(new WireViewState.Range(field.from(), field.to())));
     }

@@ -83,7 +83,7 @@ final class EpisodesTest {
                         .orElseThrow();
 
         assertThat(failover.phases().getLast().moves())
-                .extracting(Move::thing)
+                .extracting(Move::subject)
                 .containsExactly(new Subject.OfGroup("kitchen"));
     }
 

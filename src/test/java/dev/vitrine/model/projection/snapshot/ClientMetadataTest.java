@@ -190,7 +190,7 @@ class ClientMetadataTest {
         led(2);
 
         assertThat(metadataOf().stale())
-                .map(stale -> stale.what() + ": " + stale.believed())
+                .map(stale -> stale.label() + ": " + stale.believed())
                 .containsExactly("leader of orders-0: 1", "its partitions: orders-0 orders-1");
     }
 

@@ -43,7 +43,7 @@ class LedgerViewTest {
         assertThat(view.pressed(element(view, id))).isTrue();
         assertThat(highlight.of(ORDERS)).containsExactly(new Range(12, 13));
         assertThat(highlight.lost()).isTrue();
-        assertThat(highlight.what()).endsWith(" from " + producer);
+        assertThat(highlight.description()).endsWith(" from " + producer);
         assertThat(element(view, id).state()).isEqualTo("MARKED");
         assertThat(element(view, "fate/eu/LOST").state()).isEqualTo("LOST");
 

@@ -107,9 +107,9 @@ class StageRecordsTest {
     private void show(PartitionView partition, int... down) {
         for (ReplicaView log : partition.logs()) {
             boolean up = java.util.Arrays.stream(down).noneMatch(node -> node == log.node());
-            records.want(partition, log, up, 0, 20);
+            records.request(partition, log, up, 0, 20);
         }
-        records.ask();
+        records.sendRequests();
     }
 
     @Test
@@ -118,7 +118,7 @@ class StageRecordsTest {
         ReplicaView follower = log(1, 8, first);
         PartitionView partition = partition(3, follower, log(3, 10, first));
         show(partition);
-        assertThat(records.ask()).isFalse();
+        assertThat(records.sendRequests()).isFalse();
         assertThat(asked).containsExactly(3);
         assertThat(Objects.requireNonNull(records.row(follower, 7)).key()).isEqualTo("k7");
     }
@@ -128,7 +128,7 @@ class StageRecordsTest {
         ReplicaView other = log(2, 10, new EpochStart(0, 0), new EpochStart(1, 5));
         PartitionView partition = partition(3, other, log(3, 10, new EpochStart(0, 0)));
         show(partition);
-        records.ask();
+        records.sendRequests();
         assertThat(asked).containsExactly(3, 2);
         assertThat(Objects.requireNonNull(records.row(other, 4)).value()).isEqualTo("v0");
         assertThat(Objects.requireNonNull(records.row(other, 5)).value()).isEqualTo("v1");
@@ -152,8 +152,8 @@ class StageRecordsTest {
         show(partition(3, log(3, 11, first)));
         assertThat(asked).hasSize(1);
         nanos += LogReadCache.REST_NANOS;
-        assertThat(records.ask()).isTrue();
-        assertThat(records.ask()).isFalse();
+        assertThat(records.sendRequests()).isTrue();
+        assertThat(records.sendRequests()).isFalse();
         assertThat(asked).hasSize(2);
         assertThat(records.version()).isGreaterThan(version);
     }
