@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The lesson's clients on one cluster, and their ledger. Thread-safe.
@@ -60,6 +61,9 @@ public final class Workload implements AutoCloseable {
 
     /// The [ProducerPlan] or [ConsumerPlan] of the clients that started last.
     private final SequencedMap<String, Record> startedPlans = new LinkedHashMap<>();
+
+    /// The names of the clients that [#stop] or [#crash] is still ending.
+    private final Set<String> stopping = new HashSet<>();
 
     private final Set<String> heldRates = new HashSet<>();
     private boolean closed;
@@ -117,11 +121,11 @@ public final class Workload implements AutoCloseable {
     }
 
     /// Starts a producer. With the name of a stopped client, it continues the numbers of its
-    /// records.
+    /// records. It waits for a client with its name that is still stopping.
     ///
     /// @throws WorkloadException with one sentence when it fails
     public synchronized LessonProducer startProducer(ProducerPlan plan) {
-        checkFree(plan.name());
+        awaitFree(plan.name());
         LessonProducer started =
                 new LessonProducer(plan, bootstrapOf(plan.login()), run, ledger, clock, events);
         producers.put(plan.name(), started);
@@ -148,7 +152,7 @@ public final class Workload implements AutoCloseable {
         boolean isPaused = before.isPaused();
         stop(plan.name());
         synchronized (this) {
-            checkFree(plan.name());
+            awaitFree(plan.name());
             LessonProducer next =
                     new LessonProducer(plan, bootstrapOf(plan.login()), run, ledger, clock, events);
             producers.put(plan.name(), next);
@@ -158,11 +162,11 @@ public final class Workload implements AutoCloseable {
         }
     }
 
-    /// Starts a consumer. It may have the name of a stopped client.
+    /// Starts a consumer. It may have the name of a stopped client, and waits for a stopping one.
     ///
     /// @throws WorkloadException with one sentence when it fails
     public synchronized ReadingClient startConsumer(ConsumerPlan plan) {
-        checkFree(plan.name());
+        awaitFree(plan.name());
         ReadingClient started = newConsumer(plan);
         consumers.put(plan.name(), started);
         remember(plan.name(), plan);
@@ -207,18 +211,38 @@ public final class Workload implements AutoCloseable {
         member.acknowledge(type);
     }
 
-    private void checkFree(String name) {
+    /// Waits until an earlier client with this name has reported its end. After the new client's
+    /// start, that report would mark the new client as stopped.
+    private void awaitFree(String name) {
+        try {
+            while (stopping.contains(name)) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new WorkloadException("client " + name + " is still stopping");
+        }
         if (closed) {
             throw new WorkloadException("the cluster is closed");
         }
-        producers.values().removeIf(LessonProducer::isStopped);
-        consumers.values().removeIf(ReadingClient::isStopped);
+        removeEnded(producers, LessonProducer::isStopped, LessonProducer::stop);
+        removeEnded(consumers, ReadingClient::isStopped, ReadingClient::stop);
         if (producers.containsKey(name) || consumers.containsKey(name)) {
             throw new WorkloadException("there is already a client " + name);
         }
         if (producers.size() + consumers.size() >= CLIENTS_MAX) {
             throw new WorkloadException("there are already " + CLIENTS_MAX + " clients");
         }
+    }
+
+    /// Removes the clients that ended by themselves.
+    ///
+    /// @param stop waits for the client's thread, which reports the end last
+    private static <T> void removeEnded(
+            Map<String, T> clients, Predicate<T> isStopped, Consumer<T> stop) {
+        List<T> ended = clients.values().stream().filter(isStopped).toList();
+        ended.forEach(stop);
+        clients.values().removeAll(ended);
     }
 
     /// Requests records from a producer, to be sent at once.
@@ -407,13 +431,23 @@ public final class Workload implements AutoCloseable {
         synchronized (this) {
             producer = producers.remove(name);
             consumer = consumers.remove(name);
+            if (producer == null && consumer == null) {
+                throw new WorkloadException("client " + name + " is not running");
+            }
+            stopping.add(name);
         }
-        if (producer != null) {
-            ofProducer.accept(producer);
-        } else if (consumer != null) {
-            ofConsumer.accept(consumer);
-        } else {
-            throw new WorkloadException("client " + name + " is not running");
+        try {
+            if (producer != null) {
+                ofProducer.accept(producer);
+            }
+            if (consumer != null) {
+                ofConsumer.accept(consumer);
+            }
+        } finally {
+            synchronized (this) {
+                stopping.remove(name);
+                notifyAll();
+            }
         }
     }
 
