@@ -124,6 +124,11 @@ final class PuzzleJourneyTest {
     void aLostMajorityIsToldInWordsThatWereTaught() {
         open.robot.type(KeyCode.DIGIT2, KeyCode.K);
         student.reads("#puzzle-status", "2 moves left");
+        Await.until(
+                "the end of broker 2's session",
+                () ->
+                        open.window().shown().nodes().stream()
+                                .anyMatch(node -> node.id() == 2 && node.fenced()));
         DrawingView stage = open.window().layout().stage();
         Mouse.rightClick(() -> {
             Box card = stage.drawing().element("broker-3").bounds();

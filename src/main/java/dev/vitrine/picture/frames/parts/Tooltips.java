@@ -44,7 +44,8 @@ public final class Tooltips {
         if (knowsController && snapshot.controller().node() == node.id()) {
             tip.append(", " + say("active controller, epoch %s", snapshot.controller().epoch()));
         }
-        if (knowsController && node.fenced()) {
+        // Like the badge: a dead broker needs no second reason why it cannot lead.
+        if (knowsController && node.fenced() && node.isUp()) {
             tip.append(", " + say("fenced: it cannot lead partitions"));
         }
         if (scene.isLagging(node)) {
