@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.vitrine.OneClassAtATime;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.model.fault.Fault;
+import dev.vitrine.run.LiveRun;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +81,35 @@ final class VerdictsTest {
                         DynamicTest.dynamicTest(
                                 each.getKey().toString(),
                                 () -> check(each.getKey(), each.getValue())));
+    }
+
+    /// A hold also stops answers. A program that waits for a held answer has committed nothing too
+    /// early, so the last test must let that answer pass.
+    @Test
+    void earlyCommitIsFoundWhileAnAnswerIsOnItsWay() throws IOException, InterruptedException {
+        ExamplePrograms programs = new ExamplePrograms(work);
+        ExamplePrograms.Example example =
+                ExamplePrograms.all().stream()
+                        .filter(each -> each.program().equals("slow_auto_commit.py"))
+                        .filter(each -> each.exercise().equals("one-bill"))
+                        .findFirst()
+                        .orElseThrow();
+        assumeTrue(programs.canRun(example), "there is no Python with the library confluent_kafka");
+        TestListener slowAnswers =
+                new TestListener() {
+                    @Override
+                    public void onCluster(LiveRun run) {
+                        run.cluster().apply(Fault.parse("delay PRODUCE 2->clients 700")).join();
+                    }
+                };
+        Lesson exercise = ExamplePrograms.exercise(example.exercise());
+
+        TestResult result =
+                new ExerciseRun(exercise, programs.command(example), config -> config, slowAnswers)
+                        .run(Integer.parseInt(example.failingTest()));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.WRONG);
+        assertThat(result.detail()).contains(example.reason());
     }
 
     /// The result of the first test that fails, or else of the last one.
