@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// reported first, or the window shows the new one as stopped.
 final class ReusedClientNameTest {
     private static final String NAME = "shop";
+    private static final long LOOK_MS = 5;
 
     /// The states of a thread that has ended, or that waits for another thread.
     private static final Set<Thread.State> AT_REST =
@@ -53,7 +54,7 @@ final class ReusedClientNameTest {
                     Thread.ofPlatform()
                             .start(() -> workload.startProducer(ProducerPlan.of(NAME, "orders")));
             while (!AT_REST.contains(starting.getState())) {
-                Thread.yield();
+                starting.join(LOOK_MS);
             }
             endMayFinish.complete(null);
             starting.join();
