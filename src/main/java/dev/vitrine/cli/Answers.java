@@ -115,7 +115,7 @@ final class Answers implements Callable<Integer> {
                             new CourseRuns(line -> err.println(printable(line))));
             List<Student> students =
                     course == null
-                            ? all.students()
+                            ? all.students().stream().map(Student::withVerdictsOnly).toList()
                             : all.students().stream().map(check::judge).toList();
             print(students, all.remarks());
             if (csv != null) {

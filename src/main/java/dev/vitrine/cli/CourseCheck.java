@@ -146,7 +146,7 @@ final class CourseCheck {
                 return;
             }
             answers.add(judged);
-            if (judged.isRight() != answer.isRight()) {
+            if (answer.isJudged() && judged.isRight() != answer.isRight()) {
                 corrected.add(
                         name
                                 + (judged.isRight()

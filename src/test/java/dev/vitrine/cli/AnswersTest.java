@@ -391,4 +391,18 @@ final class AnswersTest {
                         "Ann,,0,1,0,0,0,0,,",
                         "Ben,,0,0,2,0,0,1,1,");
     }
+
+    @Test
+    void answerWithoutAVerdictIsNotCountedAsWrong() throws IOException {
+        Entry left = new Entry("kill-the-leader", "1.2", "Question 1.2?", "3", 0, false, 0, false);
+        String ann = sheet("Ann", left, answer("1.3", "5", false));
+        String ben = sheet("Ben", left);
+        String benLater = sheet("later", "Ben", left.withVerdict(true));
+
+        assertThat(answers(ann, ben, benLater)).as(err.toString()).isZero();
+
+        assertThat(out.toString())
+                .contains("1.2     1 of 1", "1.3     0 of 1")
+                .contains("Not checked for 1 student: kill-the-leader 1.2: the student left");
+    }
 }

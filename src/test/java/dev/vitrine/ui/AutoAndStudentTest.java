@@ -191,8 +191,8 @@ final class AutoAndStudentTest {
 
         student.doOneThing();
 
-        awaitText("#missing", "your answer is not stored");
-        assertThat(handIn().answers()).isEmpty();
+        awaitText("#missing", "Your answer is stored");
+        assertThat(handIn().answers()).singleElement().matches(each -> !each.isJudged());
     }
 
     @Test

@@ -47,6 +47,7 @@ import java.util.stream.Stream;
 final class RandomUser implements AutoCloseable {
     /// Lessons that start no program, and between them have most parts of the lesson view.
     private static final String[] SHIPPED = {
+        "failover",
         "why-kafka",
         "acks-side-by-side",
         "cut-off-leader",
@@ -103,8 +104,7 @@ final class RandomUser implements AutoCloseable {
     /// The lessons whose end the window has shown. Only used on the JavaFX thread.
     private final Set<String> earned = new HashSet<>();
 
-    /// The answers that the window has judged and not stored. Only used on the JavaFX thread.
-    private final List<String> droppedAnswers = new ArrayList<>();
+    private final ConfirmedAnswers answers;
 
     RandomUser(long seed, Path home) throws IOException {
         random = new Random(seed);
@@ -117,11 +117,12 @@ final class RandomUser implements AutoCloseable {
         open =
                 OpenWindow.of(
                         () -> new WindowParts(new VitrineWindow(welcome, preferences, library)));
+        answers = Fx.on(() -> new ConfirmedAnswers(open.window()));
         hands =
                 Fx.on(() -> {
                     open.window().files().answer(this::chooseFile);
                     watchEndings(open.window().lesson());
-                    watchAnswers(open.window().lesson());
+
                     return new RandomInputs(
                             random, (Stage) open.window().scene().getWindow(), steps::add);
                 });
@@ -167,32 +168,6 @@ final class RandomUser implements AutoCloseable {
                 });
     }
 
-    /// A class's votes are not one student's answer.
-    private void watchAnswers(LessonModel model) {
-        model.questionProperty()
-                .subscribe((before, now) -> {
-                    boolean isJudged =
-                            before != null
-                                    && now != null
-                                    && before.text().equals(now.text())
-                                    && before.given() != null
-                                    && before.right() == null
-                                    && now.right() != null;
-                    if (isJudged && now.votes() == null) {
-                        String step =
-                                model.chapterProperty().get() + "." + model.stepProperty().get();
-                        checkStored(model.lessonProperty().get().id(), step);
-                    }
-                });
-    }
-
-    private void checkStored(String lesson, String step) {
-        if (open.window().progress().firstAnswers().stream()
-                .noneMatch(each -> each.lesson().equals(lesson) && each.step().equals(step))) {
-            droppedAnswers.add(lesson + " " + step);
-        }
-    }
-
     // ---- inputs ----
 
     /// Goes to another mode, and makes random inputs there. The first visit is to the first screen.
@@ -231,6 +206,36 @@ final class RandomUser implements AutoCloseable {
         chooseInCourse("lesson-lesson-" + random.nextInt(1, 3));
         look(() -> shown("main-button").isPresent());
         answerAfterAuto();
+    }
+
+    /// Answers the question before a failover, and leaves the step or the lesson during the
+    /// episode.
+    void leaveDuringEpisode() {
+        openCourse();
+        chooseInCourse("lesson-failover");
+        LessonModel model = open.window().lesson();
+        if (Fx.on(() -> model.lectureProperty().get() || model.auto().isPlaying())) {
+            return;
+        }
+        input("start again", () -> open.window().lessons().goTo(1, 1));
+        fire("discard-cluster");
+        Await.until("the question", () -> shown("answer-1").isPresent());
+        fire("answer-" + random.nextInt(1, 3));
+        fire("main-button");
+        Await.until(
+                "the kill",
+                () -> {
+                    shown("main-button").ifPresent(button -> ((ButtonBase) button).fire());
+                    return open.window().shown().nodes().stream().anyMatch(each -> !each.isUp());
+                });
+        look(() -> random.nextInt(LOOK_FRAMES_MAX) == 0);
+        if (random.nextBoolean()) {
+            int step = random.nextInt(1, 3);
+            input("go to step " + step, () -> open.window().lessons().goTo(1, step));
+        } else {
+            changeMode();
+        }
+        check();
     }
 
     private void input(Runnable input) {
@@ -421,7 +426,7 @@ final class RandomUser implements AutoCloseable {
                 "the next frame",
                 () -> {
                     checkControls();
-                    assertThat(droppedAnswers).as("answers that were not stored").isEmpty();
+                    answers.check();
                     for (String id : library.ids()) {
                         assertThat(preferences.work().progress(id).done() && !earned.contains(id))
                                 .as("%s is done, but has not ended", id)

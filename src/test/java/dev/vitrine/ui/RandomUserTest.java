@@ -60,6 +60,7 @@ final class RandomUserTest {
                                 .as("started programs")
                                 .isEmpty();
                     }
+                    user.leaveDuringEpisode();
                     user.visitQuestion();
                     user.rest();
                     Await.until("the end of all clusters", RandomUserTest::isNoClusterRunning);

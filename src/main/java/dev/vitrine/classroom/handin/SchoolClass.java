@@ -90,7 +90,10 @@ public final class SchoolClass {
 
     private static AnswerSheet joined(AnswerSheet one, AnswerSheet other) {
         Map<String, Entry> answers = byStep(one);
-        byStep(other).forEach(answers::putIfAbsent);
+        byStep(other)
+                .forEach((step, answer) ->
+                        answers.merge(
+                                step, answer, (first, same) -> first.isJudged() ? first : same));
         boolean isLater =
                 other.date() != null && (one.date() == null || other.date().isAfter(one.date()));
         AnswerSheet latest = isLater ? other : one;

@@ -67,7 +67,11 @@ public record AnswerSheet(
                             new Kind.Whole(1, Integer.MAX_VALUE).orElse(Entry.NO_CHOICE),
                             "The number of the chosen answer or broker, the same in all"
                                     + " languages."),
-                    required("right", new Kind.Bool(), "Whether that was right."));
+                    field(
+                            "right",
+                            new Kind.Bool(),
+                            "Whether that was right. Missing if the student left the step before"
+                                    + " its verdict."));
 
     private static final ObjectSchema SOLUTION =
             object(
@@ -128,6 +132,7 @@ public record AnswerSheet(
     /// @param choice the number of the chosen answer from 1, or the id of the chosen broker;
     ///   [#NO_CHOICE] for a typed number, and in the files of older versions
     /// @param caseNumber the case that the lesson played; [#NO_CASE] if it has none
+    /// @param isJudged false until the answer has a verdict; then `isRight` is false, too
     public record Entry(
             String lesson,
             String step,
@@ -135,9 +140,22 @@ public record AnswerSheet(
             String answer,
             int choice,
             boolean isRight,
-            int caseNumber) {
+            int caseNumber,
+            boolean isJudged) {
         public static final int NO_CHOICE = 0;
         public static final int NO_CASE = 0;
+
+        /// An answer with its verdict.
+        public Entry(
+                String lesson,
+                String step,
+                String question,
+                String answer,
+                int choice,
+                boolean isRight,
+                int caseNumber) {
+            this(lesson, step, question, answer, choice, isRight, caseNumber, true);
+        }
 
         /// An answer in a lesson without cases.
         public Entry(
@@ -160,15 +178,20 @@ public record AnswerSheet(
         }
 
         public Entry withChoice(int number) {
-            return new Entry(lesson, step, question, answer, number, isRight, caseNumber);
+            return new Entry(lesson, step, question, answer, number, isRight, caseNumber, isJudged);
         }
 
         public Entry atStep(String other) {
-            return new Entry(lesson, other, question, answer, choice, isRight, caseNumber);
+            return new Entry(
+                    lesson, other, question, answer, choice, isRight, caseNumber, isJudged);
         }
 
         public Entry inCase(int number) {
-            return new Entry(lesson, step, question, answer, choice, isRight, number);
+            return new Entry(lesson, step, question, answer, choice, isRight, number, isJudged);
+        }
+
+        public Entry withVerdict(boolean right) {
+            return new Entry(lesson, step, question, answer, choice, right, caseNumber, true);
         }
     }
 
@@ -252,7 +275,8 @@ public record AnswerSheet(
                 fields.text("answer"),
                 fields.integer("choice"),
                 fields.isTrue("right"),
-                fields.integer("case"));
+                fields.integer("case"),
+                fields.has("right"));
     }
 
     /// Only the challenge knows which settings are allowed.
@@ -301,6 +325,8 @@ public record AnswerSheet(
         json.put("question", entry.question);
         json.put("answer", entry.answer);
         json.put("choice", entry.choice);
-        json.put("right", entry.isRight);
+        if (entry.isJudged) {
+            json.putAlways("right", entry.isRight);
+        }
     }
 }

@@ -323,7 +323,9 @@ public final class CoursePage extends BorderPane {
 
     private LessonCard card(Entry lesson, boolean isNext, List<AnswerSheet.Entry> answers) {
         List<AnswerSheet.Entry> its =
-                answers.stream().filter(answer -> answer.lesson().equals(lesson.id())).toList();
+                answers.stream()
+                        .filter(answer -> answer.isJudged() && answer.lesson().equals(lesson.id()))
+                        .toList();
         LessonCard card = new LessonCard(lesson, isNext, its, actions);
         card.applyTheme(theme, resolution);
         card.hoverProperty()

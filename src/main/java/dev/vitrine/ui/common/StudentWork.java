@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,6 +28,10 @@ import java.util.stream.Stream;
 public final class StudentWork {
     private static final String LESSON = "lesson.";
     private static final String ANSWER = "answer.";
+
+    /// An answer has this key until it has a verdict. Older versions would read it as wrong.
+    private static final String UNJUDGED = "unjudged.answer.";
+
     private static final String SOLUTION = "solution.";
     private static final String NAME = "student.name";
     private static final String SAVED = "student.saved";
@@ -46,7 +52,7 @@ public final class StudentWork {
     private static final Pattern QUESTION = Pattern.compile("(.+)\\.(\\d+\\.\\d+)");
     private static final String RIGHT = "right";
 
-    /// The tab-separated fields of a stored answer: right or wrong, the question, and the answer.
+    /// The tab-separated fields of a stored answer: its verdict, the question, and the answer.
     private static final int ANSWER_PARTS = 3;
 
     private final String prefix;
@@ -145,31 +151,40 @@ public final class StudentWork {
         set(CHECKED, "yes");
     }
 
-    /// The student's first answers in all lessons.
+    /// The student's first answers in all lessons, also those without a verdict.
     public List<Entry> answers() {
-        List<Entry> found = new ArrayList<>();
-        all(ANSWER)
-                .forEach((key, value) -> {
-                    Matcher place = QUESTION.matcher(key);
-                    String[] parts = value.split("\t", ANSWER_PARTS);
-                    if (place.matches() && parts.length == ANSWER_PARTS) {
-                        found.add(
-                                new Entry(
-                                        place.group(1),
-                                        place.group(2),
-                                        parts[1],
-                                        parts[2],
-                                        number(CHOICE + key),
-                                        parts[0].equals(RIGHT),
-                                        number(CASE + key)));
-                    }
-                });
-        return found;
+        return Stream.of(ANSWER, UNJUDGED)
+                .flatMap(start -> all(start).keySet().stream())
+                .sorted()
+                .distinct()
+                .flatMap(question -> answer(properties, question).stream())
+                .toList();
+    }
+
+    /// @param question the lesson and the step: `racks.1.2`
+    private Optional<Entry> answer(Properties all, String question) {
+        String judged = all.getProperty(prefix + ANSWER + question);
+        String value = judged != null ? judged : all.getProperty(prefix + UNJUDGED + question, "");
+        Matcher place = QUESTION.matcher(question);
+        String[] parts = value.split("\t", ANSWER_PARTS);
+        if (!place.matches() || parts.length != ANSWER_PARTS) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Entry(
+                        place.group(1),
+                        place.group(2),
+                        parts[1],
+                        parts[2],
+                        number(all, CHOICE + question),
+                        parts[0].equals(RIGHT),
+                        number(all, CASE + question),
+                        judged != null));
     }
 
     /// The stored number; 0 for none.
-    private int number(String key) {
-        String digits = properties.getProperty(prefix + key, "");
+    private int number(Properties all, String key) {
+        String digits = all.getProperty(prefix + key, "");
         return digits.matches("\\d{1,9}") ? Integer.parseInt(digits) : 0;
     }
 
@@ -177,20 +192,36 @@ public final class StudentWork {
     /// answer.
     public void answer(Entry answer) {
         String question = answer.lesson() + "." + answer.step();
-        String value =
-                String.join(
-                        "\t",
-                        answer.isRight() ? RIGHT : "wrong",
-                        answer.question().replace('\t', ' '),
-                        answer.answer());
         change.accept(
                 prefix + ANSWER + question,
                 all -> {
-                    if (all.putIfAbsent(prefix + ANSWER + question, value) == null) {
-                        putNumber(all, CHOICE + question, answer.choice());
-                        putNumber(all, CASE + question, answer.caseNumber());
+                    if (answer(all, question).isEmpty()) {
+                        put(all, question, answer);
                     }
                 });
+    }
+
+    /// Adds the verdict to the stored answer of a step, if that has none yet.
+    ///
+    /// @param judge returns its argument if it cannot judge it; it runs on any thread
+    public void judge(String lesson, String step, UnaryOperator<Entry> judge) {
+        String question = lesson + "." + step;
+        change.accept(
+                prefix + UNJUDGED + question,
+                all ->
+                        answer(all, question)
+                                .filter(first -> !first.isJudged())
+                                .ifPresent(first -> put(all, question, judge.apply(first))));
+    }
+
+    private void put(Properties all, String question, Entry answer) {
+        String verdict = !answer.isJudged() ? "" : answer.isRight() ? RIGHT : "wrong";
+        all.remove(prefix + UNJUDGED + question);
+        all.setProperty(
+                prefix + (answer.isJudged() ? ANSWER : UNJUDGED) + question,
+                String.join("\t", verdict, answer.question().replace('\t', ' '), answer.answer()));
+        putNumber(all, CHOICE + question, answer.choice());
+        putNumber(all, CASE + question, answer.caseNumber());
     }
 
     private void putNumber(Properties all, String key, int number) {
@@ -248,7 +279,7 @@ public final class StudentWork {
     /// Deletes all stored work of this course, for the next student.
     public void forget() {
         List<String> starts =
-                Stream.of(LESSON, STEP, ANSWER, CHOICE, CASE, SOLUTION, NAME, SAVED)
+                Stream.of(LESSON, STEP, ANSWER, UNJUDGED, CHOICE, CASE, SOLUTION, NAME, SAVED)
                         .map(start -> prefix + start)
                         .toList();
         change.accept(prefix + "work", all -> WindowPreferences.remove(all, starts));

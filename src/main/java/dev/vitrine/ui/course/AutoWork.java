@@ -4,6 +4,7 @@ import dev.vitrine.ui.course.ProgressEvent.Achievement;
 import dev.vitrine.ui.course.ProgressEvent.Answered;
 import dev.vitrine.ui.course.ProgressEvent.Finished;
 import dev.vitrine.ui.course.ProgressEvent.GoalReached;
+import dev.vitrine.ui.course.ProgressEvent.Judged;
 import dev.vitrine.ui.course.ProgressEvent.Solved;
 import dev.vitrine.ui.course.ProgressEvent.StepReached;
 import dev.vitrine.ui.course.ProgressEvent.Tested;
@@ -53,7 +54,7 @@ final class AutoWork {
     boolean attribute(Achievement achievement) {
         return switch (achievement) {
             // Auto gives no answers, and runs no program.
-            case Answered _, Tested _ -> true;
+            case Answered _, Judged _, Tested _ -> true;
             case StepReached _ -> {
                 beginStep();
                 yield !auto.isPlaying();

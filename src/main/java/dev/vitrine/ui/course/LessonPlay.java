@@ -95,6 +95,12 @@ public final class LessonPlay implements Audience {
     /// thread.
     private String repeat = "";
 
+    /// The number of this step, such as `2.1`. Only used on the player's thread.
+    private String stepNumber = "";
+
+    /// The question that was asked last. Only used on the JavaFX thread.
+    private @Nullable Question question;
+
     /// Whether the cluster has its topics and clients. Only used on the player's thread.
     private boolean isReady;
 
@@ -146,7 +152,7 @@ public final class LessonPlay implements Audience {
         onAchievement = listener;
     }
 
-    /// Notifies the listener. Call it only inside a change that [#show] runs.
+    /// Notifies the listener. Call it only on the JavaFX thread.
     void report(Achievement achieved) {
         onAchievement.accept(achieved);
     }
@@ -197,7 +203,18 @@ public final class LessonPlay implements Audience {
         if (asked != null && asked.waits()) {
             lessonModel.selectedProperty().set(null);
             lessonModel.questionProperty().set(asked.answer(answer));
+            reportAnswer(asked, answer);
             answers.offer(OptionalLong.of(answer));
+        }
+    }
+
+    /// Reports the student's prediction, so that it is stored for the teacher. Ignores the votes of
+    /// a class.
+    private void reportAnswer(ShownQuestion asked, long answer) {
+        if (question != null && asked.votes() == null) {
+            String step =
+                    lessonModel.chapterProperty().get() + "." + lessonModel.stepProperty().get();
+            report(new ProgressEvent.Answered(Predictions.entry(lesson, step, question, answer)));
         }
     }
 
@@ -277,6 +294,7 @@ public final class LessonPlay implements Audience {
 
     @Override
     public void onStep(String number, Step step) {
+        stepNumber = number;
         facts = step.expectations().stream().map(Expectation::text).toList();
         boolean asks = step.question() != null;
         List<String> shown = asks ? List.of() : facts;
@@ -376,6 +394,7 @@ public final class LessonPlay implements Audience {
 
     /// Shows a question with its answers. On the JavaFX thread.
     public void ask(Question question) {
+        this.question = question;
         lessonModel.ask(ShownQuestion.of(question, cluster.get()));
     }
 
@@ -454,11 +473,12 @@ public final class LessonPlay implements Audience {
     @Override
     public void onVerdict(AnswerResult verdict) {
         isAnswerUnjudged = false;
+        reportVerdict(stepNumber, verdict);
         show(() -> lessonModel.diagnosis().hiddenProperty().set(false));
         awaitPicture();
         String teaches = repeat;
         show(() -> predictions.judge(verdict, teaches));
-        show(() -> reportAnswer(verdict));
+
         if (explains) {
             verdictToCome = verdict;
         } else {
@@ -468,29 +488,27 @@ public final class LessonPlay implements Audience {
 
     @Override
     public void onSkippedVerdict(String number, Step step, AnswerResult verdict) {
+        reportVerdict(number, verdict);
         earlierAnswers.stream()
                 .filter(answer -> answer.step().equals(number))
+                .map(answer -> Predictions.withVerdict(answer, lesson, number, verdict))
+                .filter(AnswerSheet.Entry::isJudged)
                 .findFirst()
                 .ifPresent(answer ->
                         show(() ->
                                 predictions.addEarlier(answer, verdict, step.guidance().repeat())));
     }
 
+    /// Reports a verdict at once. It does not wait for the picture, and counts even if the window
+    /// has just left the lesson.
+    private void reportVerdict(String step, AnswerResult verdict) {
+        window.execute(() -> report(new ProgressEvent.Judged(step, verdict)));
+    }
+
     private void reveal(@Nullable AnswerResult verdict) {
         ShownQuestion asked = lessonModel.questionProperty().get();
         if (verdict != null && asked != null) {
             lessonModel.questionProperty().set(asked.reveal(verdict));
-        }
-    }
-
-    /// Reports the student's prediction, so that it is stored for the teacher. Ignores the votes of
-    /// a class.
-    private void reportAnswer(AnswerResult result) {
-        ShownQuestion asked = lessonModel.questionProperty().get();
-        if (result.given().isPresent() && (asked == null || asked.votes() == null)) {
-            String step =
-                    lessonModel.chapterProperty().get() + "." + lessonModel.stepProperty().get();
-            report(new ProgressEvent.Answered(Predictions.entry(lesson, step, result)));
         }
     }
 
@@ -535,7 +553,8 @@ public final class LessonPlay implements Audience {
             String notice =
                     say(
                             "This step did not go as planned. So the question has no right answer"
-                                    + " this time, and your answer is not stored.");
+                                + " this time. Your answer is stored, and gets its verdict when you"
+                                + " play the step again.");
             show(() -> lessonModel.missingProperty().set(notice));
         }
         if (!step.variation().isEmpty()) {

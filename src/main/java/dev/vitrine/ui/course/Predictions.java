@@ -107,20 +107,51 @@ final class Predictions {
                         facts);
     }
 
-    /// Converts a given answer to an entry of the teacher's file.
+    /// Converts a confirmed answer to an entry of the teacher's file, without a verdict.
     ///
     /// @param step such as `2.1`
-    static AnswerSheet.Entry entry(Lesson lesson, String step, AnswerResult result) {
-        int choice = choice(result.question(), result.given().orElseThrow());
-        Diagnosis diagnosis = lesson.diagnosis();
+    static AnswerSheet.Entry entry(Lesson lesson, String step, Question question, long given) {
         return new AnswerSheet.Entry(
                 lesson.id(),
                 step,
-                result.question().text(),
-                given(result),
-                choice,
-                isRight(result),
-                diagnosis == null ? AnswerSheet.Entry.NO_CASE : diagnosis.number());
+                question.text(),
+                text(question, given),
+                choice(question, given),
+                false,
+                caseOf(lesson),
+                false);
+    }
+
+    /// Judges an answer by a run of its step, which can be a later run than the answer's. Returns
+    /// the answer itself if it has a verdict, or if this run has asked something else.
+    static AnswerSheet.Entry withVerdict(
+            AnswerSheet.Entry answer, Lesson lesson, String step, AnswerResult result) {
+        Question asked = result.question();
+        boolean isOfStep =
+                answer.lesson().equals(lesson.id())
+                        && answer.step().equals(step)
+                        && answer.caseNumber() == caseOf(lesson);
+        // The right choice is the same in each run. A number or a broker depends on the values in
+        // the question, whose words can be in another language by now.
+        boolean hasSameValues =
+                asked instanceof Question.OfChoice
+                        || digits(asked.text()).equals(digits(answer.question()));
+        if (answer.isJudged() || !isOfStep || !hasSameValues) {
+            return answer;
+        }
+        return answer.withVerdict(
+                asked instanceof Question.OfNumber
+                        ? answer.answer().equals(Long.toString(result.right()))
+                        : answer.choice() == choice(asked, result.right()));
+    }
+
+    private static String digits(String text) {
+        return text.replaceAll("\\D", "");
+    }
+
+    private static int caseOf(Lesson lesson) {
+        Diagnosis diagnosis = lesson.diagnosis();
+        return diagnosis == null ? AnswerSheet.Entry.NO_CASE : diagnosis.number();
     }
 
     private static int choice(Question question, long given) {
@@ -145,11 +176,11 @@ final class Predictions {
 
     /// The student's answer as text; empty for none.
     private static String given(AnswerResult result) {
-        if (result.given().isEmpty()) {
-            return "";
-        }
-        long given = result.given().getAsLong();
-        return switch (result.question()) {
+        return result.given().isEmpty() ? "" : text(result.question(), result.given().getAsLong());
+    }
+
+    private static String text(Question question, long given) {
+        return switch (question) {
             case Question.OfChoice(String _, var choices, var _) -> choices.get((int) given).text();
             case Question.OfBroker _ -> say("Broker %d", given);
             case Question.OfNumber _ -> Long.toString(given);

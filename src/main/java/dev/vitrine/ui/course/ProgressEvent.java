@@ -1,5 +1,6 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 
@@ -17,7 +18,13 @@ public record ProgressEvent(Path file, Lesson lesson, Achievement achievement) {
     /// @param chapter from 1, like `step`
     public record StepReached(int chapter, int step) implements Achievement {}
 
+    /// The student has confirmed an answer, which has no verdict yet.
     public record Answered(AnswerSheet.Entry answer) implements Achievement {}
+
+    /// The right answer to a question is known, also if the student has skipped its step.
+    ///
+    /// @param step such as `2.1`
+    public record Judged(String step, AnswerResult result) implements Achievement {}
 
     /// The first half of a puzzle is won.
     public record GoalReached() implements Achievement {}

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.ui.common.StudentWork;
@@ -7,6 +8,7 @@ import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.ProgressEvent.Answered;
 import dev.vitrine.ui.course.ProgressEvent.Finished;
 import dev.vitrine.ui.course.ProgressEvent.GoalReached;
+import dev.vitrine.ui.course.ProgressEvent.Judged;
 import dev.vitrine.ui.course.ProgressEvent.Solved;
 import dev.vitrine.ui.course.ProgressEvent.StepReached;
 import dev.vitrine.ui.course.ProgressEvent.Tested;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Stores the student's achievements, and collects them for the teacher. It reads only
@@ -51,6 +54,13 @@ public final class StudentProgress {
             case Answered(AnswerSheet.Entry answer) -> {
                 work.answer(answer);
                 answersOfRun.add(answer);
+                return;
+            }
+            case Judged(String step, AnswerResult result) -> {
+                UnaryOperator<AnswerSheet.Entry> judge =
+                        answer -> Predictions.withVerdict(answer, lesson, step, result);
+                work.judge(lesson.id(), step, judge);
+                answersOfRun.replaceAll(judge);
                 return;
             }
             case StepReached(int chapter, int step) -> {

@@ -46,6 +46,8 @@ public final class AnswerSaving extends VBox {
         name.setAccessibleText(say("Your name"));
         name.setOnAction(event -> save());
         offerToSave();
+        // The student types at once, and a space must not press the focused button.
+        sceneProperty().subscribe(() -> name.requestFocus());
     }
 
     /// For the last page of a lesson.
@@ -89,7 +91,7 @@ public final class AnswerSaving extends VBox {
                     "One file for your teacher has all your work. Right at the first try: %d of %d."
                             + " Solved challenges: %d. Passed tests of exercises: %d.",
                     sheet.right(),
-                    sheet.answers().size(),
+                    sheet.answers().stream().filter(AnswerSheet.Entry::isJudged).count(),
                     sheet.challenges().size(),
                     sheet.exercises().stream().mapToInt(AnswerSheet.Tests::passed).sum());
         }

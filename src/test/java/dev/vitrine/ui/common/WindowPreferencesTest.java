@@ -402,4 +402,23 @@ final class WindowPreferencesTest {
         assertThat(work.isSaved(new AnswerSheet("", List.of(answer)))).isTrue();
         assertThat(work.isSaved(new AnswerSheet("Ann", List.of(answer, answer)))).isFalse();
     }
+
+    @Test
+    void answerWithoutAVerdictStaysTheFirstInAnotherWindow() {
+        Path file = folder.resolve("window.properties");
+        WindowPreferences one = WindowPreferences.in(file);
+        WindowPreferences other = WindowPreferences.in(file);
+        var first = new AnswerSheet.Entry("racks", "1.2", "Who?", "Broker 3", 3, false, 0, false);
+        var second = new AnswerSheet.Entry("racks", "1.2", "Who?", "Broker 2", 2, false, 0, false);
+        one.work().answer(first);
+        one.save();
+        assertThat(WindowPreferences.in(file).work().answers()).containsExactly(first);
+
+        other.work().answer(second);
+        other.work().judge("racks", "1.2", answer -> answer.withVerdict(answer.choice() == 2));
+        other.save();
+
+        assertThat(WindowPreferences.in(file).work().answers())
+                .containsExactly(first.withVerdict(false));
+    }
 }
