@@ -77,15 +77,27 @@ public record PuzzleLessons(Lesson lesson) {
     /// The same with the first solution, for a student whose moves cannot be prevented. It names
     /// these moves, because the student has not seen them.
     public Lesson storedPrevention() {
-        Puzzle.Solution first = puzzle().solutions().getFirst();
         return prevention(
-                first,
+                puzzle().solutions().getFirst(),
                 say(
                         "Vitrine found no setting here that helps against your moves. So the test"
                                 + " plays these: %s",
-                        first.moves().stream()
-                                .map(each -> each.step().narration())
-                                .collect(Collectors.joining(" "))));
+                        storedMoves()));
+    }
+
+    /// The same for a student who has reached the goal at an earlier visit.
+    public Lesson laterPrevention() {
+        return prevention(
+                puzzle().solutions().getFirst(),
+                say(
+                        "You have already reached the goal. The test plays these moves: %s",
+                        storedMoves()));
+    }
+
+    private String storedMoves() {
+        return puzzle().solutions().getFirst().moves().stream()
+                .map(each -> each.step().narration())
+                .collect(Collectors.joining(" "));
     }
 
     private Lesson prevention(Puzzle.Solution solution, String about) {

@@ -29,9 +29,12 @@ record ModeParts(
     }
 
     @Override
-    public void end(Mode old) {
-        // Detach first, so that no event of the old cluster changes the state that is reset below.
+    public void detach() {
         sessions.detach();
+    }
+
+    @Override
+    public void end(Mode old) {
         overlays.hide();
         filmBar.close();
         lesson.leave();

@@ -332,7 +332,7 @@ public final class VitrineWindow implements AutoCloseable {
                 new LessonSidebar(
                         lesson,
                         actions,
-                        freePlay::start,
+                        () -> freePlay.leaveLesson(lesson.phaseProperty().get() == Phase.FINISHED),
                         glossary,
                         regions.frame().visibleProperty());
         panels =

@@ -61,9 +61,15 @@ public final class ActionLog {
 
     private Consumer<Done> listener = _ -> {};
 
-    /// @param listener gets each later action, one at a time and also when the log is full
+    /// @param listener gets the logged actions and each later one, one at a time and also when the
+    ///   log is full
     public synchronized void setListener(Consumer<Done> listener) {
         this.listener = listener;
+        for (Entry each : entries) {
+            if (each instanceof Done done) {
+                listener.accept(done);
+            }
+        }
     }
 
     public synchronized void add(Entry entry) {

@@ -15,6 +15,16 @@ public record FreePlay(Modes modes, Sessions sessions) {
         modes.enter(new Mode.FreePlay(), sessions::playFreely);
     }
 
+    /// Leaves a lesson. Free play goes on with the cluster of a finished task, because the student
+    /// has worked on it there.
+    public void leaveLesson(boolean isFinished) {
+        if (isFinished && modes.current().isTaskInFreePlay() && sessions.canHandOver()) {
+            modes.enterWithSameCluster(new Mode.FreePlay(), sessions::handOver);
+        } else {
+            start();
+        }
+    }
+
     /// Starts a new cluster.
     ///
     /// @param change prepares the settings of the new cluster. It does not run if the user keeps

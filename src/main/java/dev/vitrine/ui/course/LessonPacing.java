@@ -26,7 +26,8 @@ import java.util.function.BooleanSupplier;
 ///    └── the lesson goes on ──────────────┘                     ▲────────────────────────────┘
 /// ```
 ///
-/// Only for the lesson view. With all panels open, the user controls the time. Thread-safe.
+/// With all panels open, the user controls the time, and the lesson only waits for the phases of an
+/// episode. Thread-safe.
 final class LessonPacing implements Pacing {
     /// The longest wait for the picture to catch up with the cluster, in real time.
     private static final long PICTURE_MS_MAX = 8_000;
@@ -43,7 +44,8 @@ final class LessonPacing implements Pacing {
     private final RecordFlow flow;
     private final BooleanSupplier isBehind;
 
-    /// Whether the lesson waits for the picture of an episode. The cluster stands still meanwhile.
+    /// Whether the lesson waits for the picture of an episode. In the lesson view, the cluster
+    /// stands still meanwhile.
     private volatile boolean awaitsEpisode;
 
     /// Whether the lesson view is shown; guarded by this object, like all fields below.
@@ -83,9 +85,6 @@ final class LessonPacing implements Pacing {
     public void awaitPicture() throws InterruptedException {
         CompletableFuture<Void> shown = new CompletableFuture<>();
         synchronized (this) {
-            if (!isShown) {
-                return;
-            }
             picture = shown;
             framesToRead = FRAMES_TO_READ;
         }
@@ -169,11 +168,6 @@ final class LessonPacing implements Pacing {
 
     synchronized void setShown(boolean shown) {
         isShown = shown;
-        if (!shown && picture != null) {
-            picture.complete(null);
-            picture = null;
-            awaitsEpisode = false;
-        }
         pauseOrResume(true);
     }
 
@@ -194,7 +188,7 @@ final class LessonPacing implements Pacing {
             if (framesToRead > 0 && --framesToRead == 0) {
                 pictureAtMs = flow.settledAtMs();
             }
-            if (framesToRead == 0 && frameMs >= pictureAtMs) {
+            if (framesToRead == 0 && (!isShown || frameMs >= pictureAtMs)) {
                 picture = null;
                 awaited.complete(null);
             }
@@ -208,7 +202,8 @@ final class LessonPacing implements Pacing {
         long sinceMs = clock.nowMs() - actedAtMs;
         boolean isOver = sinceMs >= EFFECT_MS_MAX || (isQuiet && sinceMs >= EFFECT_MS_MIN);
         boolean pauses =
-                isFrozen || awaitsEpisode || (isShown && waits && isOver && runningActions == 0);
+                isFrozen
+                        || (isShown && (awaitsEpisode || (waits && isOver && runningActions == 0)));
         if (pauses && !isPaused && !clock.isPaused()) {
             isPaused = true;
             clock.pause();

@@ -2,6 +2,7 @@ package dev.vitrine.ui.course;
 
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.lesson.json.LessonFileException;
@@ -112,15 +113,21 @@ public final class Lessons {
     }
 
     /// Resumes a lesson at the step where the user left it. If the lesson is running and its texts
-    /// are unchanged, it keeps its cluster.
+    /// are unchanged, it keeps its cluster. A puzzle whose goal was reached goes on with its
+    /// prevention.
     public void goOn(Path id) {
         withLesson(
                 id,
                 lesson -> {
+                    Progress stored = list.work().progress(list.name(id));
                     if (isRunning(id, lesson)) {
                         modes.showAgain();
+                    } else if (lesson.isPuzzle()
+                            && stored.isUnderWay()
+                            && !model.lectureProperty().get()) {
+                        model.puzzle().forgetCounts();
+                        beginPrevention(id, lesson, new PuzzleLessons(lesson).laterPrevention());
                     } else {
-                        Progress stored = list.work().progress(list.name(id));
                         begin(id, lesson, StepPosition.of(stored, lesson));
                     }
                 });
@@ -271,10 +278,14 @@ public final class Lessons {
             sessions.puzzle()
                     .ifPresent(won ->
                             won.prevent(challenge ->
-                                    modes.enter(
-                                            new Mode.Challenge(now.file(), now.lesson()),
-                                            () -> sessions.playChallenge(challenge, Map.of()))));
+                                    beginPrevention(now.file(), now.lesson(), challenge)));
         }
+    }
+
+    private void beginPrevention(Path file, Lesson puzzle, Lesson challenge) {
+        modes.enter(
+                new Mode.Challenge(file, puzzle),
+                () -> sessions.playChallenge(challenge, Map.of()));
     }
 
     public PuzzleModel puzzle() {

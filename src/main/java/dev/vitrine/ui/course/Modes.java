@@ -23,7 +23,10 @@ public final class Modes {
         /// Runs `change`, unless the user wants to keep the running cluster.
         void askBeforeEnd(Runnable change);
 
-        /// Afterwards the window shows nothing of this mode, and ignores its events.
+        /// Afterwards the window ignores the events of the running cluster.
+        void detach();
+
+        /// Afterwards the window shows nothing of this mode.
         void end(Mode old);
 
         /// Shows the layout or the page of this mode.
@@ -67,6 +70,13 @@ public final class Modes {
 
     /// Changes the mode without asking the user.
     public void enterNow(Mode next, Runnable start) {
+        // Detach first, so that no event of the old cluster changes the state that is reset next.
+        Objects.requireNonNull(parts).detach();
+        enterWithSameCluster(next, start);
+    }
+
+    /// Changes the mode, and does not end the running cluster.
+    void enterWithSameCluster(Mode next, Runnable start) {
         Parts window = Objects.requireNonNull(parts);
         window.end(current());
         current.set(next);

@@ -643,6 +643,11 @@ public final class Sessions {
 
         changes = null;
         startingPoint = null;
+        leaveLesson();
+        return sessionSwitch.next();
+    }
+
+    private void leaveLesson() {
         if (play != null) {
             play.leave();
             play = null;
@@ -652,7 +657,24 @@ public final class Sessions {
             focus.reset();
             review().forget();
         }
-        return sessionSwitch.next();
+    }
+
+    /// Whether free play can go on with the running lesson's cluster.
+    boolean canHandOver() {
+        return current.session() != null && view.right() == null;
+    }
+
+    /// Makes the cluster of a finished lesson the cluster of free play, which the user can fork and
+    /// save.
+    void handOver() {
+        Session running = Objects.requireNonNull(current.session());
+        Topology topology = running.player().orElseThrow().lesson().topology();
+        leaveLesson();
+        bar.breadcrumb(() -> "");
+        OwnChanges made = changes;
+        keepScript(running, topology, null);
+        changes = made;
+        running.follow(ClusterPlan.of(topology, running.run().timings()));
     }
 
     /// Stores the script that a fork needs. Call it only for a cluster that started empty.

@@ -82,7 +82,7 @@ public final class PuzzleModel {
             hint.set(0);
         }
         lastId = next.id();
-        atWin = null;
+        forgetCounts();
         lesson.set(next);
     }
 
@@ -142,6 +142,10 @@ public final class PuzzleModel {
     /// Stores the record counts at the win, for comparison with a test that plays the same moves.
     public void keepCounts() {
         atWin = counts().orElse(null);
+    }
+
+    public void forgetCounts() {
+        atWin = null;
     }
 
     private Optional<PuzzleCounts> counts() {

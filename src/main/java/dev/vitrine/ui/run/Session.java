@@ -182,7 +182,8 @@ public final class Session implements AutoCloseable {
         return Optional.ofNullable(plan);
     }
 
-    /// From now on [#plan] follows the actions. A kept cluster stores each change.
+    /// From now on [#plan] follows the actions, beginning with those that are done. A kept cluster
+    /// stores each change.
     public void follow(ClusterPlan first) {
         plan = first;
         run.executor()
