@@ -75,6 +75,19 @@ final class ArchitectureTest {
     }
 
     @Test
+    void noFieldIsSetByReflection() {
+        check(
+                noClasses()
+                        .should()
+                        .accessTargetWhere(
+                                target(owner(name("java.lang.reflect.Field")))
+                                        .and(target(nameMatching("set(?!Accessible).*"))))
+                        .because(
+                                "Java warns when a final field is overwritten, and will refuse"
+                                        + " it"));
+    }
+
+    @Test
     void filesAreMovedAndDeletedInOnePlace() {
         check(
                 noClasses()

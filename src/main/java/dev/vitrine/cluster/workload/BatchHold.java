@@ -6,20 +6,21 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.internals.BufferPool;
 import org.apache.kafka.clients.producer.internals.RecordAccumulator;
 import org.apache.kafka.clients.producer.internals.Sender;
+import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-import java.util.AbstractSet;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps the batches of a topic in Kafka's producer until all records of one `send` are in them.
 /// Otherwise the speed of the sending thread would decide how many requests the records need.
 ///
-/// Kafka's network thread takes no batch of a *muted* partition. This class replaces the producer's
-/// set of muted partitions with one that also contains those of the held topic. Only the sending
-/// thread may call it.
+/// Kafka's network thread takes no batch of a *muted* partition. Only that thread may change the
+/// muted partitions, so [ObservedMetadata] lets it mute those of the held topic before it takes a
+/// batch. Only the sending thread may call this class.
 final class BatchHold {
     /// More than the key, the headers and the framing of a record need.
     private static final int RECORD_OVERHEAD_BYTES_MAX = 4_096;
@@ -27,15 +28,30 @@ final class BatchHold {
     private final Sender sender;
     private final BufferPool buffer;
     private final int batchBytes;
+    private final Set<TopicPartition> muted;
+
+    /// With one request in flight at most, Kafka itself mutes a partition until its answer comes.
+    private final boolean mutesInFlight;
+
+    /// The partitions that this class has muted. Only the network thread uses it.
+    private final Set<TopicPartition> held = new HashSet<>();
+
     private volatile @Nullable String topic;
 
     /// Call it before the producer's first record.
+    @SuppressWarnings("unchecked")
     BatchHold(Producer<?, ?> kafka) {
         Object memory = ClockedClients.field(KafkaProducer.class, "accumulator", kafka);
         this.sender = (Sender) ClockedClients.field(KafkaProducer.class, "sender", kafka);
         this.buffer = (BufferPool) ClockedClients.field(RecordAccumulator.class, "free", memory);
         this.batchBytes = (int) ClockedClients.field(RecordAccumulator.class, "batchSize", memory);
-        ClockedClients.setField(RecordAccumulator.class, "muted", memory, new MutedPartitions());
+        this.muted =
+                (Set<TopicPartition>)
+                        ClockedClients.field(RecordAccumulator.class, "muted", memory);
+        this.mutesInFlight =
+                (boolean) ClockedClients.field(Sender.class, "guaranteeMessageOrder", sender);
+        ((ObservedMetadata) ClockedClients.field(KafkaProducer.class, "metadata", kafka))
+                .beforeEachRead(this::muteHeldTopic);
     }
 
     /// Call it before each record. If the producer's buffer may be too full for the record, the
@@ -59,28 +75,24 @@ final class BatchHold {
         }
     }
 
-    private final class MutedPartitions extends AbstractSet<TopicPartition> {
-        private final Set<TopicPartition> byKafka = ConcurrentHashMap.newKeySet();
-
-        @Override
-        public boolean contains(Object partition) {
-            return byKafka.contains(partition)
-                    || (partition instanceof TopicPartition id && id.topic().equals(topic));
+    private void muteHeldTopic(Cluster cluster) {
+        String wanted = topic;
+        for (Iterator<TopicPartition> each = held.iterator(); each.hasNext(); ) {
+            TopicPartition partition = each.next();
+            if (!partition.topic().equals(wanted)) {
+                each.remove();
+                if (!mutesInFlight || sender.inFlightBatches(partition).isEmpty()) {
+                    muted.remove(partition);
+                }
+            }
         }
-
-        @Override
-        public boolean add(TopicPartition partition) {
-            return byKafka.add(partition);
-        }
-
-        @Override
-        public Iterator<TopicPartition> iterator() {
-            return byKafka.iterator();
-        }
-
-        @Override
-        public int size() {
-            return byKafka.size();
+        if (wanted != null) {
+            for (PartitionInfo each : cluster.partitionsForTopic(wanted)) {
+                TopicPartition partition = new TopicPartition(wanted, each.partition());
+                if (muted.add(partition)) {
+                    held.add(partition);
+                }
+            }
         }
     }
 }

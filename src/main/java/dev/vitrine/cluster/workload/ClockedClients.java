@@ -100,7 +100,7 @@ final class ClockedClients {
                                         config,
                                         null,
                                         null,
-                                        null,
+                                        ObservedMetadata.of(config),
                                         null,
                                         null,
                                         new ApiVersions(),
@@ -440,14 +440,6 @@ final class ClockedClients {
             Field field = open(of.getDeclaredField(name));
             return call(() -> field.get(owner));
         } catch (NoSuchFieldException e) {
-            throw changed(of);
-        }
-    }
-
-    static void setField(Class<?> of, String name, Object owner, Object value) {
-        try {
-            open(of.getDeclaredField(name)).set(owner, value);
-        } catch (NoSuchFieldException | IllegalAccessException e) {
             throw changed(of);
         }
     }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -27,14 +29,17 @@ final class OneSendTest {
     private static final ProducerPlan SHOP =
             ProducerPlan.of("shop", "orders").with("linger.ms", "0");
 
-    @Test
-    void aThreadThatStopsBetweenTwoRecordsSendsOneRequest() throws Exception {
+    /// With one request in flight, Kafka mutes partitions too.
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "1"})
+    void aThreadThatStopsBetweenTwoRecordsSendsOneRequest(String inFlight) throws Exception {
         try (LiveCluster kafka = LiveCluster.of(1)) {
             kafka.createTopic("orders", 1, 1);
             StallingClock clock = new StallingClock(kafka.cluster.clientClock());
             try (Workload workload =
                     new Workload(kafka.cluster::bootstrap, clock, kafka.cluster::publishOfClient)) {
-                workload.startProducer(SHOP);
+                workload.startProducer(
+                        SHOP.with("max.in.flight.requests.per.connection", inFlight));
                 workload.send("shop", 1);
                 awaitAcknowledged(kafka, 1);
                 List<Event> events = new ArrayList<>();
