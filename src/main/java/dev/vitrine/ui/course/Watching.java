@@ -21,8 +21,9 @@ import java.util.concurrent.CompletableFuture;
 /// only after the external one has answered.
 public record Watching(
         FreePlay freePlay, AddPopovers popovers, FilePrompt files, Commands commands) {
-    private static final ExtensionFilter SETTINGS =
-            new ExtensionFilter(english("Settings of a client"), "*");
+    /// Any file. macOS needs the first pattern, and Linux the second for a name without a dot.
+    static final ExtensionFilter SETTINGS =
+            new ExtensionFilter(english("Settings of a client"), "*.*", "*");
 
     public void ask(Node button) {
         freePlay.modes()
