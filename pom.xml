@@ -17,7 +17,7 @@
   </licenses>
 
   <properties>
-    <!-- On a commit with a tag such as v0.2.0, the tag replaces a snapshot: see build.version. -->
+    <!-- On a commit with a tag such as v0.2.0, the tag replaces a snapshot: see version.bsh. -->
     <revision>0.1.0-SNAPSHOT</revision>
     <!-- Of the repository on the web, for the links of exported pages. The workflows set it. -->
     <address/>
@@ -39,6 +39,7 @@
     <excludedGroups>slow</excludedGroups>
     <!-- The screenshot tests wait for a live cluster, and another JVM uses the core meanwhile. -->
     <tests.forksPerCore>1.5</tests.forksPerCore>
+    <tests.megabytesPerFork>2048</tests.megabytesPerFork>
     <!-- Whether the tests that go through many cases take all of them: see Sweep.java. -->
     <sweeps>part</sweeps>
     <tests.excluded.too/>
@@ -51,6 +52,7 @@
     <!-- The profile named-tests compiles with Recompile.java, and leaves this file. -->
     <recompiled>${project.build.directory}/recompiled</recompiled>
     <tests.ran>Ran the short tests: unit tests, the facts of every lesson, real clients, some journeys in the window and some seeds. For the slow tests, Error Prone and the formatter too, run: mvn -q verify -Pall</tests.ran>
+    <javafx.excluded>nothing</javafx.excluded>
     <javafx.directory>${project.build.directory}/javafx</javafx.directory>
     <lint.phase>none</lint.phase>
     <lint.directory>${project.build.directory}/lint</lint.directory>
@@ -84,15 +86,30 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- All modules of JavaFX are named here, because jdk.bsh may set their classifier. -->
+    <dependency>
+      <groupId>org.openjfx</groupId>
+      <artifactId>javafx-base</artifactId>
+      <version>${javafx.version}</version>
+      <exclusions><exclusion><groupId>${javafx.excluded}</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.openjfx</groupId>
+      <artifactId>javafx-graphics</artifactId>
+      <version>${javafx.version}</version>
+      <exclusions><exclusion><groupId>${javafx.excluded}</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency>
       <groupId>org.openjfx</groupId>
       <artifactId>javafx-controls</artifactId>
       <version>${javafx.version}</version>
+      <exclusions><exclusion><groupId>${javafx.excluded}</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
       <groupId>org.openjfx</groupId>
       <artifactId>javafx-fxml</artifactId>
       <version>${javafx.version}</version>
+      <exclusions><exclusion><groupId>${javafx.excluded}</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
       <groupId>org.controlsfx</groupId>
@@ -195,6 +212,7 @@
     <defaultGoal>
       org.apache.maven.plugins:maven-help-plugin:evaluate@greeting
       validate
+      org.apache.maven.plugins:maven-dependency-plugin:build-classpath@libraries
       org.apache.maven.plugins:maven-dependency-plugin:copy@kafka-tools
       org.apache.maven.plugins:maven-antrun-plugin:run@window
       org.codehaus.mojo:exec-maven-plugin:exec@window-classes
@@ -218,96 +236,54 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The toolchains plugin, next, finds the JDK. This says in a sentence what is wrong when
-             there is none in the places where that plugin looks. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <!-- Before the toolchains plugin. The scripts choose the JDK, the number of JVMs for tests, and the version. -->
+            <id>computer</id>
+            <phase>validate</phase>
+            <goals><goal>bsh-property</goal></goals>
+            <configuration>
+              <source>
+                String setting(String name) {
+                    return session.getUserProperties().getProperty(name, project.getProperties().getProperty(name));
+                }
+                for (String script : new String[] {"jdk", "forks", "version"}) {
+                    source(new File(project.getBasedir(), "src/build/" + script + ".bsh").getPath());
+                }
+              </source>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- mvn verify passes the phase package, too. It makes no archive unless the command names that phase. -->
+            <id>archive</id>
+            <phase>prepare-package</phase>
+            <goals><goal>regex-property</goal></goals>
+            <configuration>
+              <name>archive.skip</name>
+              <value>goals ${session.goals}</value>
+              <regex>^(?!.*package).*verify.*</regex>
+              <replacement>true</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
           <execution>
-            <id>jdk</id>
-            <phase>validate</phase>
+            <!-- The jar of a library's earlier version would stay beside the new one. -->
+            <id>old-libraries</id>
+            <phase>prepare-package</phase>
             <goals><goal>run</goal></goals>
             <configuration>
-              <target xmlns:if="ant:if">
-                <condition property="jdk.missing" value="Vitrine needs a JDK 25 or newer and none was found: install one, for example Temurin 25 from https://adoptium.net, or set JAVA25_HOME to its folder.">
-                  <not>
-                    <or>
-                      <javaversion atleast="25"/>
-                      <resourcecount when="greater" count="0">
-                        <fileset dir="${user.home}" erroronmissingdir="false" includes=".m2/toolchains.xml">
-                          <containsregexp expression="version>\s*(2[5-9]|[3-9][0-9])"/>
-                        </fileset>
-                      </resourcecount>
-                      <resourcecount when="greater" count="0">
-                        <restrict>
-                          <union>
-                            <fileset dir="${env.JAVA_HOME}" includes="release" erroronmissingdir="false"/>
-                            <fileset dir="${env.JAVA25_HOME}" includes="release" erroronmissingdir="false"/>
-                            <fileset dir="${env.JAVA_HOME_25_X64}" includes="release" erroronmissingdir="false"/>
-                            <fileset dir="/" erroronmissingdir="false" includes="usr/lib/jvm/*/release usr/lib64/jvm/*/release usr/local/java/*/release usr/java/*/release usr/jdk/*/release opt/java/*/release Library/Java/JavaVirtualMachines/*/Contents/Home/release"/>
-                            <fileset dir="C:/Program Files" erroronmissingdir="false">
-                              <include name="Amazon Corretto/*/release"/>
-                              <include name="BellSoft/*/release"/>
-                              <include name="Eclipse Adoptium/*/release"/>
-                              <include name="Java/*/release"/>
-                              <include name="Zulu/*/release"/>
-                            </fileset>
-                            <fileset dir="${user.home}" erroronmissingdir="false" includes=".jdks/*/release .m2/jdks/*/release .sdkman/candidates/java/*/release .gradle/jdks/*/release .jenv/versions/*/release .jbang/cache/jdks/*/release .asdf/installs/java/*/release .local/share/mise/installs/java/*/release .jabba/jdk/*/release scoop/apps/*/*/release Library/Java/JavaVirtualMachines/*/Contents/Home/release"/>
-                          </union>
-                          <containsregexp xmlns="antlib:org.apache.tools.ant.types.resources.selectors" expression="JAVA_VERSION=.(2[5-9]|[3-9][0-9])"/>
-                        </restrict>
-                      </resourcecount>
-                    </or>
-                  </not>
-                </condition>
-                <sequential if:set="jdk.missing">
-                  <mkdir dir="${project.build.directory}/stop"/>
-                  <javac srcdir="src/build" includes="StopMaven.java" destdir="${project.build.directory}/stop" includeantruntime="false" failonerror="false"/>
-                  <taskdef name="stop" classname="StopMaven" classpath="${project.build.directory}/stop" onerror="ignore"/>
-                  <!-- A Java without a compiler cannot make the task. Then Maven fails as usual. -->
-                  <fail message="${jdk.missing}">
-                    <condition><not><typefound name="stop"/></not></condition>
-                  </fail>
-                  <stop message="${jdk.missing}"/>
-                </sequential>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Sets build.version, and writes it and the commit where BuildInfo reads them. -->
-            <id>version</id>
-            <phase>validate</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <exportAntProperties>true</exportAntProperties>
-              <target xmlns:if="ant:if">
-                <!-- A repository in a folder above can belong to another project. -->
-                <available property="git.present" file="${project.basedir}/.git"/>
-                <exec if:set="git.present" executable="git" failifexecutionfails="false" outputproperty="git.commit" errorproperty="git.error" resultproperty="git.status">
-                  <arg line="describe --always --abbrev=8 --exclude=* --dirty=-modified"/>
-                </exec>
-                <exec if:set="git.present" executable="git" failifexecutionfails="false" outputproperty="git.tag" errorproperty="git.error">
-                  <arg line="tag --points-at=HEAD --sort=-version:refname --list v[0-9]*"/>
-                </exec>
-                <condition property="build.commit" value="${git.commit}" else="">
-                  <equals arg1="${git.status}" arg2="0"/>
-                </condition>
-                <loadresource property="git.version" quiet="true">
-                  <string value="${git.tag}"/>
-                  <filterchain>
-                    <headfilter lines="1"/>
-                    <striplinebreaks/>
-                    <tokenfilter><containsregex pattern="^v(.+)" replace="\1"/></tokenfilter>
-                  </filterchain>
-                </loadresource>
-                <condition property="build.version" value="${git.version}" else="${project.version}">
-                  <and>
-                    <isset property="git.version"/>
-                    <contains string="${project.version}" substring="-SNAPSHOT"/>
-                  </and>
-                </condition>
-                <echo file="${project.build.outputDirectory}/dev/vitrine/build.properties" message="version=${build.version}${line.separator}commit=${build.commit}${line.separator}address=${address}${line.separator}"/>
+              <target>
+                <delete dir="${project.build.directory}" includes="vitrine/lib/*.jar javafx/*/*.jar"/>
               </target>
             </configuration>
           </execution>
@@ -327,22 +303,15 @@
             </configuration>
           </execution>
           <execution>
-            <!-- mvn -q: the resources and the module path of the window. -->
+            <!-- mvn -q: the resources of the window. -->
             <id>window</id>
             <phase>none</phase>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target>
                 <copy todir="${window.directory}" granularity="0">
                   <fileset dir="src/main/resources"/>
                   <fileset dir="${project.build.outputDirectory}" includes="dev/vitrine/build.properties"/>
                 </copy>
-                <pathconvert property="window.libraries">
-                  <restrict>
-                    <path refid="maven.runtime.classpath"/>
-                    <type xmlns="antlib:org.apache.tools.ant.types.resources.selectors" type="file"/>
-                  </restrict>
-                </pathconvert>
               </target>
             </configuration>
           </execution>
@@ -366,9 +335,9 @@
         <version>3.3.0</version>
         <executions>
           <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <!-- Never: else the tools come from the PATH when Maven itself runs on JDK 25. -->
-            <configuration><version>[25,)</version><useJdk>Never</useJdk></configuration>
+            <!-- Gives the other plugins the JDK that jdk.bsh has chosen. -->
+            <goals><goal>toolchain</goal></goals>
+            <configuration><toolchains><jdk/></toolchains></configuration>
           </execution>
         </executions>
       </plugin>
@@ -383,6 +352,8 @@
           <proc>none</proc>
           <compilerArgs>
             <arg>-Werror</arg>
+            <!-- Maven writes the compiler's arguments into a file, in its own encoding. -->
+            <arg>-J-Dfile.encoding=${file.encoding}</arg>
             <arg>-J-XX:+UseParallelGC</arg>
             <arg>-J-Xms768m</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
@@ -390,14 +361,17 @@
         </configuration>
         <executions>
           <execution>
-            <id>default-testCompile</id>
+            <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- A test reads the texts in the sources. -->
-                <arg>--add-modules=jdk.compiler</arg>
-                <arg>--add-reads=dev.vitrine=jdk.compiler</arg>
+                <!-- On Windows, the plugin's own module path lacks some jars if their path has an umlaut. -->
+                <arg>--module-path=${libraries}</arg>
               </compilerArgs>
             </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration><useModulePath>false</useModulePath></configuration>
           </execution>
         </executions>
       </plugin>
@@ -410,7 +384,10 @@
                depends on the tests before, so the golden pictures are drawn without them.
                The JVM's optimising compiler would take 40 % of the tests' processor time, and save less. -->
           <argLine>${tests.jvm} -XX:TieredStopAtLevel=1 -Dprism.disableRegionCaching=true</argLine>
-          <systemPropertyVariables><sweeps>${sweeps}</sweeps></systemPropertyVariables>
+          <systemPropertyVariables>
+            <sweeps>${sweeps}</sweeps>
+            <maven.home>${maven.home}</maven.home>
+          </systemPropertyVariables>
           <useModulePath>false</useModulePath>
           <forkCount>${tests.forks}</forkCount>
           <!-- The same on every system, and no long test comes last. -->
@@ -422,6 +399,15 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>
         <executions>
+          <execution>
+            <id>libraries</id>
+            <phase>generate-resources</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputProperty>libraries</outputProperty>
+            </configuration>
+          </execution>
           <execution>
             <!-- Apache Kafka's own tools, for vitrine kafka and the console. They have classes in packages of
                  kafka-clients, so they are not on the module path: tools/ToolJars loads them. These are the jars
@@ -658,9 +644,9 @@
               <arguments>
                 <argument>@src/build/lint.options</argument>
                 <argument>-Dwarnings=allowed</argument>
-                <argument>-Dmodules=${window.libraries}</argument>
+                <argument>-Dmodules=${libraries}</argument>
                 <argument>src/build/Recompile.java</argument>
-                <argument>${window.directory}${path.separator}${window.libraries}</argument>
+                <argument>${window.directory}${path.separator}${libraries}</argument>
                 <argument>src/main/java=${window.directory}</argument>
               </arguments>
             </configuration>
@@ -676,7 +662,7 @@
                 <argument>@src/main/dist/vitrine.options</argument>
                 <argument>@src/main/dist/light.options</argument>
                 <argument>-Dvitrine.home=${project.basedir}</argument>
-                <argument>--module-path=${window.directory}${path.separator}${window.libraries}</argument>
+                <argument>--module-path=${window.directory}${path.separator}${libraries}</argument>
                 <argument>--module</argument>
                 <argument>dev.vitrine/dev.vitrine.Main</argument>
               </arguments>
@@ -797,48 +783,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
-        <executions>
-          <execution>
-            <id>forks-by-cores</id>
-            <phase>process-test-classes</phase>
-            <goals><goal>cpu-count</goal></goals>
-            <configuration>
-              <cpuCount>tests.forksByCores</cpuCount>
-              <factor>${tests.forksPerCore}</factor>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- At most eight JVMs run tests, because each can take 2 GB. -Dtests.forks=N sets the number. -->
-            <id>forks</id>
-            <phase>process-test-classes</phase>
-            <goals><goal>regex-property</goal></goals>
-            <configuration>
-              <name>tests.forks</name>
-              <value>${tests.forksByCores}</value>
-              <regex>^(9|\d\d+)$</regex>
-              <replacement>8</replacement>
-              <failIfNoMatch>false</failIfNoMatch>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- mvn verify passes the phase package, too. It makes no archive unless the command names that phase. -->
-            <id>archive</id>
-            <phase>prepare-package</phase>
-            <goals><goal>regex-property</goal></goals>
-            <configuration>
-              <name>archive.skip</name>
-              <value>goals ${session.goals}</value>
-              <regex>^(?!.*package).*verify.*</regex>
-              <replacement>true</replacement>
-              <failIfNoMatch>false</failIfNoMatch>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.5.0</version>
@@ -892,6 +836,12 @@
 
   <profiles>
     <profile>
+      <!-- JavaFX's POMs name no jars for this Java of Maven, and would fail before jdk.bsh chooses them. -->
+      <id>windows-on-arm</id>
+      <activation><os><family>windows</family><arch>!amd64</arch></os></activation>
+      <properties><javafx.excluded>org.openjfx</javafx.excluded></properties>
+    </profile>
+    <profile>
       <!-- -Dshow: the tests open their windows on the screen, and move the real mouse. -->
       <id>show</id>
       <activation>
@@ -932,7 +882,7 @@
                   <groups>computes</groups>
                   <excludedGroups>!computes${tests.excluded.too}</excludedGroups>
                   <argLine>${tests.jvm} -XX:MaxInlineLevel=6 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600</argLine>
-                  <forkCount>1C</forkCount>
+                  <forkCount>${tests.computingForks}</forkCount>
                   <reportNameSuffix>computes</reportNameSuffix>
                 </configuration>
               </execution>

@@ -13,7 +13,7 @@ import java.util.Properties;
 /// @param commit empty for a build without Git
 /// @param address the URL of the project's repository; empty if the build was given none
 public record BuildInfo(String version, String commit, String address) {
-    /// The execution `version` in `pom.xml` writes this resource.
+    /// `src/build/version.bsh` writes this resource.
     private static final String FILE = "/dev/vitrine/build.properties";
 
     public static BuildInfo current() {
