@@ -24,10 +24,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
     <kafka.version>4.4.0</kafka.version>
-    <javafx.version>26.0.1</javafx.version>
-    <jackson.version>2.21.7</jackson.version>
+    <javafx.version>26.0.2</javafx.version>
+    <jackson.version>2.21.10</jackson.version>
     <junit.version>6.1.3</junit.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <testfx.version>4.0.18</testfx.version>
     <!-- The formatter checks with -Pall; -Pformat applies it, to a part with -Dformat.only=engine/log/ -->
     <format.action>check</format.action>
@@ -114,7 +114,7 @@
     <dependency>
       <groupId>org.controlsfx</groupId>
       <artifactId>controlsfx</artifactId>
-      <version>11.2.4</version>
+      <version>11.2.6</version>
     </dependency>
     <dependency>
       <groupId>io.github.mkpaz</groupId>
@@ -164,7 +164,7 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-      <version>1.0.0</version>
+      <version>1.0.1</version>
     </dependency>
 
     <dependency>
@@ -195,7 +195,7 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
-      <version>1.5.0</version>
+      <version>1.5.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -223,7 +223,7 @@
         <!-- It prints although Maven is quiet, and before Maven downloads the dependencies. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-help-plugin</artifactId>
-        <version>3.5.1</version>
+        <version>3.5.2</version>
         <executions>
           <execution>
             <id>greeting</id>
@@ -564,7 +564,7 @@
                 <artifactItem>
                   <groupId>com.uber.nullaway</groupId>
                   <artifactId>nullaway</artifactId>
-                  <version>0.14.3</version>
+                  <version>0.14.4</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.checkerframework</groupId>

@@ -21,7 +21,7 @@
     <kafka.version>4.4.0</kafka.version>
     <!-- On Maven Central the tools and the file connectors stop here. -->
     <kafka.tools.version>4.3.1</kafka.tools.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <!-- Nothing to copy but for the modules. -->
     <mdep.skip>true</mdep.skip>
   </properties>
