@@ -151,10 +151,20 @@ class DocsTest {
         }
     }
 
+    @Test
+    void mavenCommandsWorkInPowerShell() throws IOException {
+        for (Path page : pages()) {
+            assertThat(firstOfEachMatch(page.toString(), "mvn[^`\n]* (-D[^\\s`]*\\.[^\\s`]*)"))
+                    .as("options in %s that PowerShell splits at the dot; quote them", page)
+                    .isEmpty();
+        }
+    }
+
     private static List<Path> pages() throws IOException {
         List<Path> pages = new ArrayList<>();
         pages.add(Path.of("README.md"));
         pages.add(Path.of("ARCHITECTURE.md"));
+        pages.add(Path.of("CHANGELOG.md"));
         pages.add(Path.of("CONTRIBUTING.md"));
         pages.add(Path.of("scenarios", "README.md"));
         pages.add(Path.of("scenarios", "RECIPES.md"));
