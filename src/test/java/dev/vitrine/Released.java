@@ -19,7 +19,8 @@ public final class Released {
                     "fd9cc765",
                     "f9d43900",
                     "d68d7dee",
-                    "de1588d1");
+                    "de1588d1",
+                    "4d1f9089");
 
     private Released() {}
 

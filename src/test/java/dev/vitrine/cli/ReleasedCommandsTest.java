@@ -52,7 +52,7 @@ final class ReleasedCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4dede6e0", "fd9cc765", "f9d43900", "d68d7dee", "de1588d1"})
+    @ValueSource(strings = {"4dede6e0", "fd9cc765", "f9d43900", "d68d7dee", "de1588d1", "4d1f9089"})
     @Tag("slow")
     void recordingHasAllItsEvents(String version) throws IOException {
         Path events = folder.resolve("events.jsonl");

@@ -55,12 +55,7 @@ final class ReleasedSuiteTest {
     @Tag("slow")
     @Test
     void allTextsAreStillEqual(@TempDir Path folder) throws IOException {
-        Path copy = folder.resolve("suite");
-        try (Stream<Path> files = Files.walk(SUITE)) {
-            for (Path each : files.toList()) {
-                Files.copy(each, copy.resolve(SUITE.relativize(each)));
-            }
-        }
+        Path copy = copy(SUITE, folder);
         Path pictures = copy.resolve("pictures");
 
         PlayRun run = PlayRun.of(copy.resolve("lessons"), "--compare", pictures, "--text");
@@ -77,5 +72,35 @@ final class ReleasedSuiteTest {
                 .content()
                 .contains("Each key has its partition: a < b & {c}.");
         assertThat(pictures.resolve("my-kill/1.2.txt")).content().contains("answer: Broker 3");
+    }
+
+    @Tag("slow")
+    @Test
+    void eachTabIsStillTakenAndItsTextIsEqual(@TempDir Path folder) throws IOException {
+        Path copy = copy(Released.file("4d1f9089/suite"), folder);
+        Path lessons = copy.resolve("lessons");
+
+        PlayRun run =
+                PlayRun.of(lessons, "--check", "--compare", copy.resolve("pictures"), "--text");
+
+        assertThat(run.exit()).as("%s", run).isZero();
+        assertThat(run.out())
+                .containsSubsequence(
+                        "my-kill",
+                        "6 of 6 pictures matched",
+                        "tabs",
+                        "13 of 13 pictures matched",
+                        "2 lessons passed");
+        assertThat(LessonReader.read(lessons.resolve("tabs.json")).allSteps()).hasSize(12);
+    }
+
+    private static Path copy(Path suite, Path folder) throws IOException {
+        Path copy = folder.resolve("suite");
+        try (Stream<Path> files = Files.walk(suite)) {
+            for (Path each : files.toList()) {
+                Files.copy(each, copy.resolve(suite.relativize(each)));
+            }
+        }
+        return copy;
     }
 }
