@@ -2,6 +2,7 @@ package dev.vitrine.cluster.live;
 
 import dev.vitrine.cluster.live.Gate.Conditions;
 import dev.vitrine.cluster.live.Gate.FrameInfo;
+import dev.vitrine.cluster.live.time.Transit;
 import dev.vitrine.engine.env.Buffers;
 import dev.vitrine.engine.env.Listener;
 import dev.vitrine.engine.env.Peer;
@@ -67,6 +68,11 @@ final class Connection {
     final Gate inGate;
     final Gate outGate;
 
+    /// The bytes in the socket. Both ends count them only if both are nodes.
+    final Transit incoming;
+
+    final Transit outgoing;
+
     State state;
 
     /// When it entered this state.
@@ -114,6 +120,7 @@ final class Connection {
             LinkEnd remote,
             SocketChannel channel,
             int localPort,
+            Network.@Nullable Claim claim,
             int frameBytesMax,
             Buffers buffers,
             HeldFrameReporter keeper) {
@@ -128,6 +135,10 @@ final class Connection {
         this.inGate = new Gate(keeper.of(this, this::inboundInfo));
         this.outGate = new Gate(keeper.of(this, this::outboundInfo));
         this.outbound = peer instanceof Peer.Outbound;
+        this.incoming =
+                claim == null ? new Transit() : outbound ? claim.responses() : claim.requests();
+        this.outgoing =
+                claim == null ? new Transit() : outbound ? claim.requests() : claim.responses();
         this.sent = outbound ? new SentRequests() : null;
         this.state = outbound ? State.CONNECTING : State.OPEN;
         this.listener =

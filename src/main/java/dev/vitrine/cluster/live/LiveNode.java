@@ -137,14 +137,18 @@ final class LiveNode {
         return state;
     }
 
-    /// How far the cluster's time may be skipped; `Long.MIN_VALUE` while the node has work to do.
+    /// How far the cluster's time may be skipped; `Long.MIN_VALUE` while the node has work to do,
+    /// or a frame is under way to it.
     ///
     /// @param wokenAtMs when it was last woken up
     long idleUntilMs(long wokenAtMs) {
         if (state == State.PAUSED) {
             return Long.MAX_VALUE;
         }
-        return worker.workedAtMs() < wokenAtMs ? WORKING : idleUntilMs;
+        // In this order: the node says that it works before it reads the bytes.
+        return transport.hasBytesUnderWay() || worker.workedAtMs() < wokenAtMs
+                ? WORKING
+                : idleUntilMs;
     }
 
     /// Completes when the node is down, its sockets and files are closed and its ports are
@@ -459,6 +463,7 @@ final class LiveNode {
         idleUntilMs = nextMs == WORKING ? WORKING : clock.clusterMs(nextMs);
         transport.select(dueMs, isBusy(), worker.nanosToCheckIn());
         idleUntilMs = WORKING;
+        transport.readSelected();
     }
 
     /// Lets the node do what is due, and writes what it has sent; later, if its disk is slow.

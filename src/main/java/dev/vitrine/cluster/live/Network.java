@@ -1,27 +1,35 @@
 package dev.vitrine.cluster.live;
 
+import dev.vitrine.cluster.live.time.Transit;
 import dev.vitrine.engine.env.Listener;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.fault.Links;
 
+import org.jspecify.annotations.Nullable;
+
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /// What the nodes of one cluster know of their network: the ports of each node, which node uses a
-/// local port, and the faults of links. May be used from any thread.
+/// local port, which bytes are under way, and the faults of links. May be used from any thread.
 final class Network {
     /// How many sockets are kept open behind cuts. Then the oldest is closed.
     static final int BURIED_MAX = 256;
 
     private final Map<Integer, Ports> addresses = new ConcurrentHashMap<>();
-    private final Map<Integer, Integer> nodeByLocalPort = new ConcurrentHashMap<>();
+    private final Map<Integer, Claim> claims = new ConcurrentHashMap<>();
+
+    /// By the node that receives them. Each run of a node has a new set.
+    private final Map<Integer, Set<Transit>> transits = new ConcurrentHashMap<>();
+
     private final AtomicLong connections = new AtomicLong();
     private final AtomicLong frames = new AtomicLong();
     private final AtomicLong arrivals = new AtomicLong();
@@ -29,6 +37,9 @@ final class Network {
     private final FrameTap tap = new FrameTap();
     private final OwnClients ownClients = new OwnClients();
     private volatile Links links = Links.CLEAR;
+
+    /// A connection that one node makes to another.
+    record Claim(int from, int to, Transit requests, Transit responses) {}
 
     /// The ports of a node. They stay the same while the node is down.
     void register(int nodeId, Ports ports) {
@@ -62,22 +73,39 @@ final class Network {
         return arrivals.incrementAndGet();
     }
 
+    /// A node starts. The bytes for its earlier run will never arrive.
+    ///
+    /// @return the transits to this run. The node removes each when its connection closes
+    Set<Transit> beginRun(int nodeId) {
+        Set<Transit> incoming = ConcurrentHashMap.newKeySet();
+        transits.put(nodeId, incoming);
+        return incoming;
+    }
+
     /// Remembers that a node connects from this port.
-    void claim(int localPort, int nodeId) {
-        nodeByLocalPort.put(localPort, nodeId);
+    Claim claim(int localPort, int from, int to) {
+        Claim claim = new Claim(from, to, new Transit(), new Transit());
+        claims.put(localPort, claim);
+        Set<Transit> incoming = transits.get(to);
+        if (incoming != null) {
+            incoming.add(claim.requests());
+        }
+        return claim;
     }
 
+    /// The node has closed its end. If the other has not accepted the connection, it will take it
+    /// for a client's.
     void disclaim(int localPort) {
-        nodeByLocalPort.remove(localPort);
+        Claim claim = claims.remove(localPort);
+        Set<Transit> incoming = claim == null ? null : transits.get(claim.to());
+        if (claim != null && incoming != null && !claim.requests().isOpened()) {
+            incoming.remove(claim.requests());
+        }
     }
 
-    /// The end that connects from an address: a node, which uses [Ports#LOOPBACK], or
-    /// [LinkEnd#CLIENTS].
-    LinkEnd endAt(InetSocketAddress remote) {
-        Integer node = nodeByLocalPort.get(remote.getPort());
-        return node == null || !Ports.LOOPBACK.equals(remote.getAddress())
-                ? LinkEnd.CLIENTS
-                : LinkEnd.of(node);
+    /// The connection that comes from an address; null for a client's. Nodes use [Ports#LOOPBACK].
+    @Nullable Claim claimAt(InetSocketAddress remote) {
+        return Ports.LOOPBACK.equals(remote.getAddress()) ? claims.get(remote.getPort()) : null;
     }
 
     /// Keeps the requests and responses of the nodes.

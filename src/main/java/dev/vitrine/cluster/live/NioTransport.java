@@ -3,6 +3,7 @@ package dev.vitrine.cluster.live;
 import dev.vitrine.cluster.live.Connection.State;
 import dev.vitrine.cluster.live.time.DilatableClock;
 import dev.vitrine.cluster.live.time.NodeClock;
+import dev.vitrine.cluster.live.time.Transit;
 import dev.vitrine.engine.config.BrokerSettings;
 import dev.vitrine.engine.config.Settings;
 import dev.vitrine.engine.env.Listener;
@@ -14,6 +15,7 @@ import dev.vitrine.engine.event.Reason;
 import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.fault.Links;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,12 +33,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
-/// The sockets of one node. Belongs to the node's thread, except [#wake].
+/// The sockets of one node. Belongs to the node's thread, except [#wake] and [#hasBytesUnderWay].
 ///
-/// In each cycle [#select] waits and reads, the [Inbox] gives the node one input at a time, and
-/// [#flush] writes what the node sent.
+/// In each cycle [#select] waits, [#readSelected] reads, the [Inbox] gives the node one input at a
+/// time, and [#flush] writes what the node sent.
 final class NioTransport implements Transport {
     private static final Logger LOG = LoggerFactory.getLogger(NioTransport.class);
 
@@ -77,6 +80,9 @@ final class NioTransport implements Transport {
     /// By number, oldest first.
     private final Map<Long, Connection> connections = new LinkedHashMap<>();
 
+    /// The bytes that other nodes send to this one.
+    private final Set<Transit> incoming;
+
     private final List<SelectionKey> selected = new ArrayList<>();
     private long nextSweepMs;
 
@@ -91,6 +97,7 @@ final class NioTransport implements Transport {
         this.nodeId = nodeId;
         this.self = LinkEnd.of(nodeId);
         this.network = network;
+        this.incoming = network.beginRun(nodeId);
         this.clock = clock;
         this.pace = pace;
         this.events = events;
@@ -142,10 +149,11 @@ final class NioTransport implements Transport {
             // Bound first, so that the other end knows which node connects.
             channel.bind(Ports.loopback(0));
             localPort = ((InetSocketAddress) channel.getLocalAddress()).getPort();
-            network.claim(localPort, nodeId);
+            Network.Claim claim = network.claim(localPort, nodeId, toNode);
             boolean atOnce = channel.connect(Ports.loopback(port));
             Connection connection =
-                    register(id, new Peer.Outbound(toNode, listener), to, channel, localPort);
+                    register(
+                            id, new Peer.Outbound(toNode, listener), to, channel, localPort, claim);
             if (atOnce) {
                 open(connection);
             }
@@ -213,8 +221,7 @@ final class NioTransport implements Transport {
 
     // ---- the duty cycle ------------------------------------------------------------------------
 
-    /// Waits until a socket or another thread has something for the node, or until `deadlineMs`,
-    /// and reads what has arrived. While the time is paused, nothing else happens.
+    /// Waits until a socket or another thread has something for the node, or until `deadlineMs`.
     ///
     /// @param isBusy whether the node neither handles nor sends anything until then
     /// @param nanosMax the longest wait while the time runs
@@ -225,6 +232,7 @@ final class NioTransport implements Transport {
     /// Reads what has arrived, without waiting.
     void selectNow() throws IOException {
         selectWithin(0);
+        readSelected();
     }
 
     private void selectWithin(long waitMs) throws IOException {
@@ -234,6 +242,11 @@ final class NioTransport implements Transport {
         } else {
             selector.select(selected::add, waitMs);
         }
+    }
+
+    /// Reads what has arrived until [#select] ended. While the time is paused, nothing else
+    /// happens.
+    void readSelected() {
         clock.tick();
         boolean wasStill = gates.isPaused();
         gates.refresh();
@@ -257,6 +270,11 @@ final class NioTransport implements Transport {
         return !isBusy && (!inbox.isEmpty() || !outbox.isEmpty())
                 ? Long.MIN_VALUE
                 : Math.min(deadlineMs, Math.min(nextSweepMs, gates.nextDueMs()));
+    }
+
+    /// Whether another node has written bytes that this one is going to read. From any thread.
+    boolean hasBytesUnderWay() {
+        return incoming.stream().anyMatch(Transit::isUnderWay);
     }
 
     private long waitMs(long deadlineMs, boolean isBusy, long nanosMax) {
@@ -309,7 +327,8 @@ final class NioTransport implements Transport {
                 Sockets.prepare(channel);
                 InetSocketAddress remote = (InetSocketAddress) channel.getRemoteAddress();
                 String host = remote.getAddress().getHostAddress();
-                LinkEnd from = network.endAt(remote);
+                Network.Claim claim = network.claimAt(remote);
+                LinkEnd from = claim == null ? LinkEnd.CLIENTS : LinkEnd.of(claim.from());
                 PortKind port =
                         at.port() == PortKind.NODES && from.isClient()
                                 ? PortKind.NODES_UNVERIFIED
@@ -321,7 +340,8 @@ final class NioTransport implements Transport {
                                         at.listener(), host + ":" + remote.getPort(), port),
                                 from,
                                 channel,
-                                0);
+                                0,
+                                claim);
                 open(connection);
                 updateInterest(connection);
             } catch (IOException e) {
@@ -332,7 +352,12 @@ final class NioTransport implements Transport {
     }
 
     private Connection register(
-            long id, Peer peer, LinkEnd remote, SocketChannel channel, int localPort)
+            long id,
+            Peer peer,
+            LinkEnd remote,
+            SocketChannel channel,
+            int localPort,
+            Network.@Nullable Claim claim)
             throws IOException {
         Connection connection =
                 new Connection(
@@ -342,12 +367,17 @@ final class NioTransport implements Transport {
                         remote,
                         channel,
                         localPort,
+                        claim,
                         frameBytesMax,
                         buffers,
                         gatekeeper);
         connection.become(connection.state, clock.nowMs());
         connection.key = channel.register(selector, 0, connection);
         connections.put(id, connection);
+        connection.outgoing.wrote(Transit.OPENING);
+        if (claim != null) {
+            incoming.add(connection.incoming);
+        }
         return connection;
     }
 
@@ -365,6 +395,7 @@ final class NioTransport implements Transport {
     private void open(Connection connection) {
         connection.become(State.OPEN, clock.nowMs());
         connection.lastReadMs = clock.nowMs();
+        connection.incoming.read(Transit.OPENING);
         inbox.opened(connection);
         if (!connection.out.isEmpty()) {
             outbox.add(connection);
@@ -383,6 +414,7 @@ final class NioTransport implements Transport {
                 emitHungUp(connection);
             } else if (count > 0) {
                 connection.lastReadMs = clock.nowMs();
+                connection.incoming.read(count);
                 connection.accept(chunk.flip());
             }
         } catch (FrameReader.Rejected e) {
@@ -506,6 +538,8 @@ final class NioTransport implements Transport {
             return;
         }
         int interest = connection.interest(gates.links(), gates.isPaused());
+        connection.incoming.setAwaited(
+                (interest & (SelectionKey.OP_READ | SelectionKey.OP_CONNECT)) != 0);
         if (key.interestOps() != interest) {
             key.interestOps(interest);
         }
@@ -561,6 +595,7 @@ final class NioTransport implements Transport {
         if (connection.key != null) {
             connection.key.cancel();
         }
+        incoming.remove(connection.incoming);
         if (connection.isOutbound()) {
             network.disclaim(connection.localPort);
         }

@@ -61,6 +61,7 @@ final class Outbox {
                 return true;
             }
             int count = connection.channel.write(next);
+            connection.outgoing.wrote(count);
             connection.outGate.passed(connection.out.advance(count));
             written += count;
             if (next.hasRemaining()) {

@@ -9,15 +9,16 @@ import java.util.List;
 /// Skips the time in which all nodes and clients only wait. Belongs to one thread.
 ///
 /// It works in rounds of [#ROUND_MS]. A round wakes all threads, and no time is skipped until they
-/// have had their turn. Then the time goes from one deadline of a node to the next. Kafka's clients
-/// do not say when their next timer is due, and nobody sees the bytes in a socket. Both are noticed
-/// in the next round at the latest.
+/// have had their turn. Then the time goes from one deadline of a node to the next. Nothing is
+/// skipped while a frame is in a socket between two nodes, however late the system delivers it.
+/// Kafka's clients say neither when their next timer is due, nor what is in their sockets. The next
+/// round notices both.
 final class TimeSkipper {
     /// In the cluster's time. Idle nodes wake up as often when no time is skipped.
     static final long ROUND_MS = TimeKeeper.CHECK_IN_MS;
 
-    /// How long no thread must have worked, in real time. A frame in a socket wakes its receiver
-    /// sooner, unless the computer is busy.
+    /// How long no thread must have worked, in real time. A frame in a client's socket wakes its
+    /// receiver sooner, unless the computer is busy.
     static final long QUIET_NANOS = 150_000;
 
     private final Collection<ManagedNode> members;
@@ -33,6 +34,7 @@ final class TimeSkipper {
 
     /// See [Cluster#skipIdleTime].
     boolean skip(Runnable wakeClients) {
+        long beganNanos = System.nanoTime();
         List<LiveNode> nodes = ManagedNode.running(members);
         long roundEndMs = roundBeganMs + ROUND_MS;
         long untilMs = roundEndMs;
@@ -40,9 +42,10 @@ final class TimeSkipper {
             untilMs = Math.min(untilMs, node.idleUntilMs(roundBeganMs));
         }
         boolean skips = false;
-        if (untilMs > clock.nowMs() && keeper.isQuietFor(QUIET_NANOS)) {
+        if (untilMs > clock.nowMs() && keeper.isQuietSince(beganNanos - QUIET_NANOS)) {
             untilMs = Math.min(untilMs, keeper.clients().idleUntilMs(roundBeganMs));
-            skips = keeper.isQuietFor(QUIET_NANOS) && clock.skipTo(untilMs);
+            // A thread that has worked meanwhile may have sent to a node that was already asked.
+            skips = keeper.isQuietSince(beganNanos - QUIET_NANOS) && clock.skipTo(untilMs);
         }
         long nowMs = clock.nowMs();
         if (nowMs >= roundEndMs) {

@@ -6,6 +6,8 @@ import dev.vitrine.cluster.live.time.TimeKeeper;
 
 import org.apache.kafka.common.utils.internals.KafkaThread;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
@@ -17,7 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/// Time is skipped while all threads wait, and not past a thread that has not had its turn.
+/// Time is skipped while all threads wait, and not past a thread that has not had its turn or a
+/// frame that has not arrived.
 class SkippedTimeTest extends WithToys {
     /// Enough attempts to skip a second in an idle cluster.
     private static final int ATTEMPTS = 200;
@@ -99,6 +102,88 @@ class SkippedTimeTest extends WithToys {
             mayEnd.complete(null);
         }
         skipAtLeast(TimeKeeper.LEAD_MS);
+    }
+
+    /// Node 2 has connected to node 1, and has got an answer.
+    ///
+    /// @return the client that tells node 2 what to do
+    private Plug startTalkers() throws Exception {
+        start(2, Talker::new);
+        Plug hand = plug(2);
+        hand.ask("connect");
+        hand.ask("fetch");
+        awaitNote(2, "answered 1");
+        return hand;
+    }
+
+    /// Node 1 gets the request, and node 2 the answer.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void nothingIsSkippedWhileAFrameIsInASocket(int receiver) throws Exception {
+        try (Plug hand = startTalkers();
+                LateSockets _ = new LateSockets(cluster.running(receiver))) {
+            hand.ask("fetch");
+
+            assertThat(attempts()).isZero();
+            assertThat(toys.get(2).notes()).doesNotContain("answered 2");
+        }
+        awaitNote(2, "answered 2");
+        skipAtLeast(TimeKeeper.LEAD_MS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pause 1",
+                "kill 1",
+                "cut 1 2",
+                "cut-one-way 1 2",
+                "cut-one-way 2 1",
+                "cut 1 2, kill 1",
+                "cut 1 2, kill 1, restart 1",
+                "hold FETCH 2->1"
+            })
+    void aFrameThatAFaultHoldsBackPreventsNoSkip(String faults) throws Exception {
+        try (Plug hand = startTalkers()) {
+            for (String each : faults.split(", ", -1)) {
+                apply(each);
+            }
+            hand.ask("fetch");
+            skipAtLeast(4 * TimeKeeper.LEAD_MS);
+
+            hand.ask("connect");
+            hand.ask("fetch");
+            skipAtLeast(4 * TimeKeeper.LEAD_MS);
+        }
+    }
+
+    @Test
+    void framesThatWereLostWithANodePreventNoSkip() throws Exception {
+        try (Plug hand = startTalkers()) {
+            apply("pause 1");
+            hand.ask("fetch");
+            hand.ask("connect");
+            hand.ask("fetch");
+            apply("pause 2");
+            apply("kill 1");
+            apply("restart 1");
+            skipAtLeast(4 * TimeKeeper.LEAD_MS);
+
+            apply("resume 2");
+            skipAtLeast(4 * TimeKeeper.LEAD_MS);
+        }
+    }
+
+    @Test
+    void aConnectionThatClosedBeforeItWasAcceptedPreventsNoSkip() throws Exception {
+        try (Plug hand = startTalkers()) {
+            apply("pause 1");
+            hand.ask("connect");
+            hand.ask("fetch");
+            hand.ask("close");
+            apply("resume 1");
+            skipAtLeast(4 * TimeKeeper.LEAD_MS);
+        }
     }
 
     @Test

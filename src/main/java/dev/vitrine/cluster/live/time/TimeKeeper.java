@@ -73,9 +73,9 @@ public final class TimeKeeper implements AutoCloseable {
         return lag.isNoticeable() && !clock.isPaused();
     }
 
-    /// Whether no node and no client has worked for this long, in real time.
-    public boolean isQuietFor(long nanos) {
-        return System.nanoTime() - workedAtNanos >= nanos;
+    /// Whether no node and no client has worked since this reading of [System#nanoTime].
+    public boolean isQuietSince(long nanos) {
+        return nanos - workedAtNanos >= 0;
     }
 
     /// Checks in for the keeper, and for the clients that only wait.
