@@ -19,6 +19,7 @@ import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.support.csv.CsvFile;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
+import dev.vitrine.support.output.ShortPaths;
 
 import org.jspecify.annotations.Nullable;
 
@@ -130,8 +131,9 @@ final class Answers implements Callable<Integer> {
     }
 
     private void write(List<Student> students, Set<String> puzzles, Path to) {
+        ShortPaths paths = ShortPaths.of(spec.commandLine().getParseResult().expandedArgs());
         try {
-            CsvFile.write(to, ClassTable.rows(students, course != null, puzzles));
+            CsvFile.write(to, ClassTable.rows(students, course != null, puzzles, paths));
         } catch (IOException e) {
             throw new CommandException(
                     "cannot write to " + to + ": " + FileErrors.whyNotWritten(e));

@@ -6,6 +6,7 @@ import dev.vitrine.cluster.live.files.FilePermissions;
 import dev.vitrine.cluster.live.files.WholeFile;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
+import dev.vitrine.support.output.ShortPaths;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,11 +39,11 @@ record ReportFile(Path file, FilePermissions permissions) {
 
     /// @throws CommandException if a report cannot be written. The command then fails, so this
     ///   deletes the other reports, which may say "passed"
-    static void writeAll(List<ReportFile> all, Verdict verdict, boolean isSuite) {
+    static void writeAll(List<ReportFile> all, Verdict verdict, boolean isSuite, ShortPaths paths) {
         List<ReportFile> written = new ArrayList<>();
         try {
             for (ReportFile each : all) {
-                each.write(verdict, isSuite);
+                each.write(verdict, isSuite, paths);
                 written.add(each);
             }
         } catch (CommandException e) {
@@ -53,7 +54,7 @@ record ReportFile(Path file, FilePermissions permissions) {
         }
     }
 
-    private void write(Verdict verdict, boolean isSuite) {
+    private void write(Verdict verdict, boolean isSuite, ShortPaths paths) {
         String text =
                 switch (kindOf(file)) {
                     case XML_REPORT -> ReportXml.of(verdict);
@@ -63,7 +64,9 @@ record ReportFile(Path file, FilePermissions permissions) {
         try {
             Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
             WholeFile.write(
-                    file, permissions, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+                    file,
+                    permissions,
+                    out -> out.write(paths.in(text).getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new CommandException(
                     "the report cannot be written: " + FileErrors.whyNotWritten(e));

@@ -12,6 +12,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Wait;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
+import dev.vitrine.support.output.ShortPaths;
 
 import org.jspecify.annotations.Nullable;
 
@@ -171,10 +172,12 @@ final class TestProgram implements Callable<Integer> {
                         file));
     }
 
-    private static void write(ExerciseReport report, Path file, FilePermissions permissions) {
+    private void write(ExerciseReport report, Path file, FilePermissions permissions) {
         try {
             Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
-            String text = isOfKind(file, ".xml") ? report.xml() : report.json();
+            String text =
+                    ShortPaths.of(spec.commandLine().getParseResult().expandedArgs())
+                            .in(isOfKind(file, ".xml") ? report.xml() : report.json());
             WholeFile.write(
                     file, permissions, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {

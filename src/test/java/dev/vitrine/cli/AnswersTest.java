@@ -11,6 +11,7 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -137,9 +138,9 @@ final class AnswersTest {
                         "\uFEFFname,date,right,answered,lessons finished,challenges solved,"
                                 + "tests passed,c solved,e tests passed,kill-the-leader answered,"
                                 + "kill-the-leader right,file",
-                        "'=1+1,,0,1,0,0,0,,,1,0," + folder.resolve("a.json"),
-                        "Jürgen,2026-10-05T14:30:01Z,1,1,1,1,2,1,2,1,1,"
-                                + folder.resolve("sub/answers.json"));
+                        "'=1+1,,0,1,0,0,0,,,1,0,…" + File.separator + "a.json",
+                        "Jürgen,2026-10-05T14:30:01Z,1,1,1,1,2,1,2,1,1,…"
+                                + "/sub/answers.json".replace('/', File.separatorChar));
         assertThat(err.toString()).startsWith("Left out: notes.txt").contains("sub)");
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.BufferedOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -168,7 +169,9 @@ final class BroughtFilesTest {
                 .contains("Answers of 2 students", "from several courses: a, b.")
                 .containsOnlyOnce("Left out: ")
                 .contains("(in " + zip.resolve("Cem_3") + ")");
-        assertThat(csv).content(UTF_8).contains(zip.resolve("Ann_1/answers.json") + "");
+        assertThat(csv)
+                .content(UTF_8)
+                .contains("…/files.zip/Ann_1/answers.json".replace('/', File.separatorChar));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.vitrine.classroom.handin;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.AnswerSheet.Entry;
 import dev.vitrine.support.failure.CommandException;
+import dev.vitrine.support.output.ShortPaths;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +27,7 @@ public final class ClassTable {
     /// @param puzzles the ids of the finished lessons that are puzzles
     /// @return the headings, and then the students
     public static List<List<?>> rows(
-            List<Student> students, boolean isChecked, Set<String> puzzles) {
+            List<Student> students, boolean isChecked, Set<String> puzzles, ShortPaths paths) {
         List<Map<String, Integer>> results =
                 students.stream().map(each -> byLesson(each.sheet(), puzzles)).toList();
         TreeSet<String> columns = new TreeSet<>();
@@ -41,7 +42,7 @@ public final class ClassTable {
             for (String column : columns) {
                 cells.put(column, Objects.requireNonNullElse(results.get(i).get(column), ""));
             }
-            cells.put("file", students.get(i).paths());
+            cells.put("file", paths.in(students.get(i).paths()));
             if (rows.isEmpty()) {
                 rows.add(List.copyOf(cells.keySet()));
             }

@@ -1,5 +1,6 @@
 package dev.vitrine.cluster.live;
 
+import dev.vitrine.cluster.live.files.HiddenFolder;
 import dev.vitrine.cluster.live.time.DilatableClock;
 import dev.vitrine.cluster.live.time.TimeKeeper;
 import dev.vitrine.cluster.live.time.TimeLimit;
@@ -58,6 +59,7 @@ public final class Cluster implements AutoCloseable {
     private final EventHub hub;
     private final NodeFactory factory;
     private final DataFolder folder;
+    private final HiddenFolder hidden;
     private final DilatableClock clock;
     private final TimeKeeper keeper;
     private final Network network = new Network();
@@ -98,6 +100,13 @@ public final class Cluster implements AutoCloseable {
         this.hub = hub;
         this.factory = factory;
         this.folder = DataFolder.open(config);
+        Path ofNode = folder.nodeFolder(1);
+        this.hidden =
+                HiddenFolder.of(
+                        ofNode.toString(),
+                        ofNode.normalize().toString(),
+                        ofNode.toAbsolutePath().normalize().toString());
+        network.tap().hide(hidden);
         this.config = StoredNodes.fitted(config, folder.roles(), config.roles());
         clock.onChange(this::wakeAll);
         clock.onPace((paused, slowdown) ->
@@ -269,7 +278,7 @@ public final class Cluster implements AutoCloseable {
         }
         laggingReplicas.observe(event);
         readiness.observe(event);
-        hub.publish(event);
+        hub.publish(hidden.hiddenIn(event));
         stepper.observe(event);
     }
 

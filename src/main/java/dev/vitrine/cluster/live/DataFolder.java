@@ -2,6 +2,7 @@ package dev.vitrine.cluster.live;
 
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.FolderLock;
+import dev.vitrine.cluster.live.files.HiddenFolder;
 import dev.vitrine.cluster.live.files.TemporaryFolders;
 import dev.vitrine.engine.env.DateHistory;
 import dev.vitrine.engine.env.StorageException;
@@ -321,7 +322,7 @@ final class DataFolder implements AutoCloseable {
     }
 
     static Path nodeFolder(Path root, int nodeId) {
-        return root.resolve("node-" + nodeId);
+        return root.resolve(HiddenFolder.NODE + nodeId);
     }
 
     /// The disk of a node.

@@ -1,6 +1,7 @@
 package dev.vitrine.cluster.live;
 
 import dev.vitrine.cluster.live.CapturedBytes.Frame;
+import dev.vitrine.cluster.live.files.HiddenFolder;
 import dev.vitrine.engine.wire.FrameSecrets;
 import dev.vitrine.engine.wire.Frames;
 
@@ -13,8 +14,8 @@ import java.util.function.Consumer;
 /// Keeps the newest requests and responses of a cluster's nodes as bytes. At first it is off.
 ///
 /// The node that receives a request keeps it and its response, so a request between nodes is kept
-/// once. Those of Vitrine's own observers are not kept, and no password or proof is. May be used
-/// from any thread.
+/// once. Those of Vitrine's own observers are not kept, and no password, proof or data folder is.
+/// May be used from any thread.
 final class FrameTap {
     /// The prefix of the client ids of Vitrine's own observers, which are not shown.
     private static final byte[] HIDDEN_PREFIX = "vitrine.".getBytes(StandardCharsets.UTF_8);
@@ -50,6 +51,11 @@ final class FrameTap {
 
     private Consumer<CapturedBytes> reader = frame -> {};
     private volatile boolean on;
+    private volatile HiddenFolder folder = HiddenFolder.NONE;
+
+    void hide(HiddenFolder folder) {
+        this.folder = folder;
+    }
 
     void turn(boolean on) {
         this.on = on;
@@ -117,6 +123,7 @@ final class FrameTap {
         byte[] copy = new byte[Math.min(RequestResponse.FRAME_BYTES_MAX, frame.remaining())];
         frame.get(frame.position(), copy);
         hideSecrets.accept(copy);
+        folder.hideIn(copy, frame.remaining());
         Frame kept =
                 new Frame(node, connection, correlationId, isAnswer, atMs, frame.remaining(), copy);
         synchronized (frames) {

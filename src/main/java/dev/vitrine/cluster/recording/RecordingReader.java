@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
 import dev.vitrine.cluster.live.CapturedBytes;
+import dev.vitrine.cluster.live.files.HiddenFolder;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.StoredName;
 
@@ -32,6 +33,9 @@ final class RecordingReader {
     private final PackedLines lines;
     private final Recording into;
     private int version;
+
+    /// The author's data folder, which older versions have recorded.
+    private HiddenFolder folder = HiddenFolder.NONE;
 
     RecordingReader(PackedLines lines, Recording into) {
         this.lines = lines;
@@ -107,7 +111,11 @@ final class RecordingReader {
             checkTime(entry.atMs());
             into.add(entry);
         } else if (BODIES.stream().anyMatch(line::startsWith)) {
-            into.restore(read(PayloadStore.LINES, line));
+            CapturedBytes body = read(PayloadStore.LINES, line);
+            if (body instanceof CapturedBytes.Frame frame) {
+                folder.hideIn(frame.bytes(), frame.length());
+            }
+            into.restore(body);
         } else if (line.startsWith(IN_ORDER)) {
             into.inOrder(json(line).path(RecordingWriter.IN_ORDER).asBoolean());
         } else {
@@ -116,7 +124,10 @@ final class RecordingReader {
                             ? EventJson.read(line)
                             : EventJson.readOlder(line, version);
             checkTime(event.atMs());
-            into.add(event);
+            if (event instanceof Event.NodeConfigured node) {
+                folder = HiddenFolder.of(node);
+            }
+            into.add(folder.hiddenIn(event));
         }
     }
 

@@ -59,13 +59,22 @@ public sealed interface Event {
     record NodePaused(int node, long atMs, boolean paused) implements Event {}
 
     /// What a node's properties file sets, by Kafka's names: all that is not Kafka's default.
-    record NodeConfigured(int node, long atMs, Map<String, String> settings) implements Event {}
+    record NodeConfigured(int node, long atMs, Map<String, String> settings) implements Event {
+        /// Fields that a file does not have are null.
+        public NodeConfigured {
+            settings.values().forEach(Objects::requireNonNull);
+        }
+    }
 
     /// A node begins a clean shutdown.
     record NodeStopping(int node, long atMs) implements Event {}
 
     /// A node's process is gone.
-    record NodeEnded(int node, long atMs, Ending ending, String detail) implements Event {}
+    record NodeEnded(int node, long atMs, Ending ending, String detail) implements Event {
+        public NodeEnded {
+            detail = Objects.requireNonNullElse(detail, "");
+        }
+    }
 
     enum Ending {
         /// Clean: it handed over what it led and flushed.

@@ -163,6 +163,7 @@ class RecordingFileTest {
                     {"vitrine":6}%{"type":"X"}           | is corrupt in line 2: not a valid event
                     {"vitrine":6}%{"atMs":1,"entry":{}}  | is corrupt in line 2: not a valid ledger entry
                     {"vitrine":6}%{"type":"Frame"}       | is corrupt in line 2: not a valid body
+                    {"vitrine":6}%{"type":"NodeConfigured","node":1,"atMs":1} | is corrupt in line 2: not a valid event
                     {"vitrine":6}%{"type":"Batches","topicId":"a","partition":0,"firstOffset":0,"lastOffset":0,"bytes":null} | is corrupt in line 2: not a valid body
                     {"vitrine":6}%{"atMs":1,"entry":{"type":"Sent","producer":null,"topic":"t"}}%{"end":0} | is corrupt: its events contradict each other
                     """)
