@@ -2,6 +2,7 @@ package dev.vitrine.cluster.live;
 
 import dev.vitrine.cluster.live.Gate.Conditions;
 import dev.vitrine.cluster.live.Gate.FrameInfo;
+import dev.vitrine.cluster.live.time.ClientSockets;
 import dev.vitrine.cluster.live.time.Transit;
 import dev.vitrine.engine.env.Buffers;
 import dev.vitrine.engine.env.Listener;
@@ -337,6 +338,16 @@ final class Connection {
     /// read yet, or to one with records. A fetch that waits for records does not count.
     boolean hasPendingResponse() {
         return isClients() && (!in.isEmpty() || (muted && servingApi == PRODUCE));
+    }
+
+    /// How many requests of a client are here: waiting, with the node, or as unwritten answers.
+    int requestCount() {
+        return in.count() + (muted ? 1 : 0) + out.count();
+    }
+
+    /// The ports of a connection that a client has made.
+    ClientSockets.Ends ends() {
+        return new ClientSockets.Ends(channel.socket().getPort(), channel.socket().getLocalPort());
     }
 
     /// Whether the other end is a client.

@@ -127,6 +127,10 @@ final class FrameReader {
         return frame;
     }
 
+    int count() {
+        return frames.size();
+    }
+
     boolean isEmpty() {
         return frames.isEmpty();
     }

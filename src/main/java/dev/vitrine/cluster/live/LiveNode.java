@@ -1,6 +1,7 @@
 package dev.vitrine.cluster.live;
 
 import dev.vitrine.cluster.live.NodeStatus.State;
+import dev.vitrine.cluster.live.time.ClientSockets;
 import dev.vitrine.cluster.live.time.ClockCorrection;
 import dev.vitrine.cluster.live.time.DilatableClock;
 import dev.vitrine.cluster.live.time.NodeClock;
@@ -149,6 +150,11 @@ final class LiveNode {
         return transport.hasBytesUnderWay() || worker.workedAtMs() < wokenAtMs
                 ? WORKING
                 : idleUntilMs;
+    }
+
+    /// See [NioTransport#lacksSomeOf]. A paused node reads nothing.
+    boolean lacksSomeOf(ClientSockets.OpenRequests open) {
+        return state != State.PAUSED && transport.lacksSomeOf(open);
     }
 
     /// Completes when the node is down, its sockets and files are closed and its ports are

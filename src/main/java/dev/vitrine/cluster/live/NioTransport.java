@@ -1,6 +1,7 @@
 package dev.vitrine.cluster.live;
 
 import dev.vitrine.cluster.live.Connection.State;
+import dev.vitrine.cluster.live.time.ClientSockets;
 import dev.vitrine.cluster.live.time.DilatableClock;
 import dev.vitrine.cluster.live.time.NodeClock;
 import dev.vitrine.cluster.live.time.Transit;
@@ -34,9 +35,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/// The sockets of one node. Belongs to the node's thread, except [#wake] and [#hasBytesUnderWay].
+/// The sockets of one node. Belongs to the node's thread, unless a method says otherwise.
 ///
 /// In each cycle [#select] waits, [#readSelected] reads, the [Inbox] gives the node one input at a
 /// time, and [#flush] writes what the node sent.
@@ -82,6 +84,8 @@ final class NioTransport implements Transport {
 
     /// The bytes that other nodes send to this one.
     private final Set<Transit> incoming;
+
+    private final Map<ClientSockets.Ends, Connection> ofClients = new ConcurrentHashMap<>();
 
     private final List<SelectionKey> selected = new ArrayList<>();
     private long nextSweepMs;
@@ -277,6 +281,15 @@ final class NioTransport implements Transport {
         return incoming.stream().anyMatch(Transit::isUnderWay);
     }
 
+    /// Whether this node reads a client's connection, and has fewer requests than the client
+    /// counts. From any thread; exact only while the node waits.
+    boolean lacksSomeOf(ClientSockets.OpenRequests open) {
+        Connection connection = ofClients.get(open.ends());
+        return connection != null
+                && connection.incoming.isAwaited()
+                && connection.requestCount() < open.count();
+    }
+
     private long waitMs(long deadlineMs, boolean isBusy, long nanosMax) {
         if (pace.isPaused()) {
             return SELECT_MS_MAX;
@@ -377,6 +390,8 @@ final class NioTransport implements Transport {
         connection.outgoing.wrote(Transit.OPENING);
         if (claim != null) {
             incoming.add(connection.incoming);
+        } else {
+            ofClients.put(connection.ends(), connection);
         }
         return connection;
     }
@@ -596,6 +611,7 @@ final class NioTransport implements Transport {
             connection.key.cancel();
         }
         incoming.remove(connection.incoming);
+        ofClients.remove(connection.ends(), connection);
         if (connection.isOutbound()) {
             network.disclaim(connection.localPort);
         }

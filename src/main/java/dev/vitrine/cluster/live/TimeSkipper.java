@@ -10,15 +10,14 @@ import java.util.List;
 ///
 /// It works in rounds of [#ROUND_MS]. A round wakes all threads, and no time is skipped until they
 /// have had their turn. Then the time goes from one deadline of a node to the next. Nothing is
-/// skipped while a frame is in a socket between two nodes, however late the system delivers it.
-/// Kafka's clients say neither when their next timer is due, nor what is in their sockets. The next
-/// round notices both.
+/// skipped while a frame is in a socket, however late the system delivers it. Kafka's clients do
+/// not say when their next timer is due. The next round notices that.
 final class TimeSkipper {
     /// In the cluster's time. Idle nodes wake up as often when no time is skipped.
     static final long ROUND_MS = TimeKeeper.CHECK_IN_MS;
 
-    /// How long no thread must have worked, in real time. A frame in a client's socket wakes its
-    /// receiver sooner, unless the computer is busy.
+    /// How long no thread must have worked, in real time. Bytes that nobody counts, such as a
+    /// client's login, wake their receiver sooner, unless the computer is busy.
     static final long QUIET_NANOS = 150_000;
 
     private final Collection<ManagedNode> members;
@@ -45,7 +44,10 @@ final class TimeSkipper {
         if (untilMs > clock.nowMs() && keeper.isQuietSince(beganNanos - QUIET_NANOS)) {
             untilMs = Math.min(untilMs, keeper.clients().idleUntilMs(roundBeganMs));
             // A thread that has worked meanwhile may have sent to a node that was already asked.
-            skips = keeper.isQuietSince(beganNanos - QUIET_NANOS) && clock.skipTo(untilMs);
+            skips =
+                    !hasClientFrameUnderWay(nodes)
+                            && keeper.isQuietSince(beganNanos - QUIET_NANOS)
+                            && clock.skipTo(untilMs);
         }
         long nowMs = clock.nowMs();
         if (nowMs >= roundEndMs) {
@@ -59,5 +61,10 @@ final class TimeSkipper {
                     .forEach(LiveNode::wake);
         }
         return skips;
+    }
+
+    private boolean hasClientFrameUnderWay(List<LiveNode> nodes) {
+        return keeper.clients()
+                .hasFrameUnderWay(open -> nodes.stream().anyMatch(node -> node.lacksSomeOf(open)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.vitrine.cluster.workload;
 
+import dev.vitrine.cluster.live.time.ClientSockets;
+
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.DefaultHostResolver;
@@ -51,6 +53,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +108,8 @@ final class ClockedClients {
                                         null,
                                         new ApiVersions(),
                                         time));
-        time.onSkip(((Sender) field(KafkaProducer.class, "sender", made))::wakeup);
+        Sender sender = (Sender) field(KafkaProducer.class, "sender", made);
+        time.allowSkips(socketsOf(field(Sender.class, "client", sender)), sender::wakeup);
         return made;
     }
 
@@ -148,10 +152,14 @@ final class ClockedClients {
                 (ApplicationEventHandler) field(made.getClass(), "applicationEventHandler", made);
         Object fetched = field(made.getClass(), "fetchBuffer", made);
         Method wakePoll = method(buffer, "wakeup");
-        time.onSkip(() -> {
-            background.wakeupNetworkThread();
-            call(() -> wakePoll.invoke(fetched));
-        });
+        Object thread = field(ApplicationEventHandler.class, "networkThread", background);
+        Object delegate = field(thread.getClass(), "networkClientDelegate", thread);
+        time.allowSkips(
+                socketsOf(field(delegate.getClass(), "client", delegate)),
+                () -> {
+                    background.wakeupNetworkThread();
+                    call(() -> wakePoll.invoke(fetched));
+                });
     }
 
     /// The client to which `KafkaShareConsumer` passes all its calls.
@@ -262,7 +270,7 @@ final class ClockedClients {
                                         assignors));
         Object fetcher = field(ClassicKafkaConsumer.class, "offsetFetcher", made);
         versions.shareWith((ApiVersions) field(OffsetFetcher.class, "apiVersions", fetcher));
-        time.onSkip(network::wakeup);
+        time.allowSkips(socketsOf(network), network::wakeup);
         return made;
     }
 
@@ -389,7 +397,7 @@ final class ClockedClients {
                         new DefaultHostResolver(),
                         null,
                         null);
-        time.onSkip(network::wakeup);
+        time.allowSkips(socketsOf(network), network::wakeup);
         Method create =
                 method(
                         KafkaAdminClient.class,
@@ -402,6 +410,12 @@ final class ClockedClients {
     }
 
     // ---- reflection ----------------------------------------------------------------------------
+
+    private static ClientSockets socketsOf(Object network) {
+        Object kafkas = field(network.getClass(), "selector", network);
+        return new ClientSockets(
+                (KafkaClient) network, (Selector) field(kafkas.getClass(), "nioSelector", kafkas));
+    }
 
     private interface Call {
         Object make() throws ReflectiveOperationException;

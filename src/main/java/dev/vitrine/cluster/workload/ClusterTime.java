@@ -1,5 +1,7 @@
 package dev.vitrine.cluster.workload;
 
+import dev.vitrine.cluster.live.time.ClientSockets;
+import dev.vitrine.cluster.live.time.ClientThreads;
 import dev.vitrine.engine.env.Clock;
 
 import org.apache.kafka.common.errors.TimeoutException;
@@ -47,9 +49,14 @@ final class ClusterTime implements Time {
         return thread;
     }
 
-    /// @param wakeClient ends the waits of the client that uses this time, and has no other effect
-    void onSkip(Runnable wakeClient) {
+    /// Prepares skips of time for the client that uses this time.
+    ///
+    /// @param wakeClient ends its waits, and has no other effect
+    void allowSkips(ClientSockets sockets, Runnable wakeClient) {
         this.wakeClient = wakeClient;
+        if (clock instanceof ClientThreads clients) {
+            clients.watch(sockets);
+        }
     }
 
     /// Time was skipped. The client waits in real time, so it must compute its waits again.

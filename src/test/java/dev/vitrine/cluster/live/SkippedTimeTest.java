@@ -3,14 +3,23 @@ package dev.vitrine.cluster.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.cluster.live.time.TimeKeeper;
+import dev.vitrine.cluster.workload.ConsumerPlan;
+import dev.vitrine.cluster.workload.ProducerPlan;
+import dev.vitrine.cluster.workload.Workload;
+import dev.vitrine.engine.broker.Broker;
+import dev.vitrine.engine.event.Event;
 
 import org.apache.kafka.common.utils.internals.KafkaThread;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
+import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -26,6 +35,14 @@ class SkippedTimeTest extends WithToys {
     private static final int ATTEMPTS = 200;
 
     private Runnable wakeClients = () -> {};
+    private Workload workload;
+
+    @AfterEach
+    void stopClients() {
+        if (workload != null) {
+            workload.abort();
+        }
+    }
 
     private void attempt() {
         LockSupport.parkNanos(2 * TimeSkipper.QUIET_NANOS);
@@ -121,7 +138,8 @@ class SkippedTimeTest extends WithToys {
     @ValueSource(ints = {1, 2})
     void nothingIsSkippedWhileAFrameIsInASocket(int receiver) throws Exception {
         try (Plug hand = startTalkers();
-                LateSockets _ = new LateSockets(cluster.running(receiver))) {
+                LateSockets _ =
+                        new LateSockets(cluster.running(receiver), each -> !each.isClients())) {
             hand.ask("fetch");
 
             assertThat(attempts()).isZero();
@@ -184,6 +202,76 @@ class SkippedTimeTest extends WithToys {
             apply("resume 1");
             skipAtLeast(4 * TimeKeeper.LEAD_MS);
         }
+    }
+
+    /// Starts a broker and one of Kafka's clients, `app`, which does not give up a request. Returns
+    /// when the broker has got its first request for records.
+    private void startApp(String kind) throws InterruptedException {
+        ClusterConfig config =
+                ClusterConfig.ofBrokers(1)
+                        .withSettings(Map.of("group.initial.rebalance.delay.ms", "0"));
+        cluster = Cluster.start(config, hub, Broker::new);
+        cluster.awaitReady(Duration.ofMinutes(1));
+        workload =
+                new Workload(cluster::bootstrap, cluster.clientClock(), cluster::publishOfClient);
+        wakeClients = workload::wakeClients;
+        workload.administrator().createTopic("orders", 1, 1, Map.of());
+        ConsumerPlan consumer =
+                ConsumerPlan.of("app", "kitchen", "orders").with("request.timeout.ms", "100000");
+        switch (kind) {
+            case "producer" -> {
+                workload.startProducer(
+                        ProducerPlan.of("app", "orders")
+                                .with("request.timeout.ms", "100000")
+                                .with("delivery.timeout.ms", "200000"));
+                workload.send("app", 1);
+            }
+            case "share" -> workload.startConsumer(consumer.with(ConsumerPlan.Share.AUTOMATIC));
+            default -> workload.startConsumer(consumer.with("group.protocol", kind));
+        }
+        heard.await(
+                Event.RequestReceived.class,
+                each ->
+                        each.clientId().equals("app")
+                                && each.api().matches("Produce|(Share)?Fetch"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"producer", "classic", "consumer", "share"})
+    @Tag("slow")
+    void nothingIsSkippedWhileTheRequestOfAClientIsInASocket(String kind) throws Exception {
+        startApp(kind);
+        try (LateSockets late =
+                new LateSockets(cluster.running(1), each -> each.client().equals("app"))) {
+            if (kind.equals("producer")) {
+                workload.send("app", 1);
+            }
+            while (!late.holdsBytes()) {
+                assertThat(Thread.interrupted()).as("the test's time is over").isFalse();
+                attempt();
+            }
+
+            assertThat(attempts()).isZero();
+        }
+        skipAtLeast(4 * TimeKeeper.LEAD_MS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pause 1",
+                "cut app 1",
+                "cut-one-way 1 app",
+                "cut-one-way app 1",
+                "hold PRODUCE app->1"
+            })
+    @Tag("slow")
+    void aRequestOfAClientThatAFaultHoldsBackPreventsNoSkip(String fault) throws Exception {
+        startApp("producer");
+        apply(fault);
+        workload.send("app", 1);
+
+        skipAtLeast(40 * TimeKeeper.LEAD_MS);
     }
 
     @Test

@@ -7,7 +7,9 @@ import org.apache.kafka.common.utils.internals.KafkaThread;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /// The cluster's clock for Kafka's clients in this process. The time waits for their threads.
 ///
@@ -23,6 +25,9 @@ public final class ClientThreads implements Clock {
 
     /// A thread is removed when it has ended.
     private final Map<Thread, TimeKeeper.Worker> workers = new ConcurrentHashMap<>();
+
+    /// A client is removed when it has closed.
+    private final Set<ClientSockets> sockets = ConcurrentHashMap.newKeySet();
 
     ClientThreads(Clock clock, TimeKeeper keeper) {
         this.clock = clock;
@@ -58,7 +63,18 @@ public final class ClientThreads implements Clock {
         return clock.ageMs(dateMs);
     }
 
+    /// No time is skipped while a frame of this client is under way.
+    public void watch(ClientSockets client) {
+        sockets.add(client);
+    }
+
+    /// See [ClientSockets#hasFrameUnderWay].
+    public boolean hasFrameUnderWay(Predicate<ClientSockets.OpenRequests> nodeLacksSome) {
+        return sockets.stream().anyMatch(client -> client.hasFrameUnderWay(nodeLacksSome));
+    }
+
     void checkInWaiting() {
+        sockets.removeIf(client -> !client.selector().isOpen());
         workers.forEach((thread, worker) -> {
             if (!thread.isAlive()) {
                 workers.remove(thread);

@@ -26,6 +26,10 @@ public final class Transit {
         this.isAwaited = isAwaited;
     }
 
+    public boolean isAwaited() {
+        return isAwaited;
+    }
+
     /// Whether the receiver has noticed the connection.
     public boolean isOpened() {
         return read.get() >= OPENING;
