@@ -43,6 +43,17 @@ export async function newPage (browser, device) {
 }
 
 /**
+ * Returns a context without a network, for pages that share their storage.
+ * @param {import('playwright-core').Browser} browser
+ * @param {import('playwright-core').BrowserContextOptions} device
+ */
+export async function newContext (browser, device) {
+  const context = await browser.newContext({ ...device, offline: true })
+  context.setDefaultTimeout(STEP_MS_MAX)
+  return context
+}
+
+/**
  * Returns a list that gets the page's script errors and requests.
  * @param {import('playwright-core').Page} page
  * @param {string[]} addresses of the files that it may open

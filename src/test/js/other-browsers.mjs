@@ -127,7 +127,7 @@ try {
       await browser.open(pathToFileURL(file).href, width, height)
       await browser.evaluate(whenPlaying, HANG_MS)
       defects.push(...(await findMisfits(browser, lesson)).map(each => `${width}x${height} ${each}`))
-      await browser.evaluate(() => sessionStorage.clear(), null)
+      await browser.evaluate(() => localStorage.clear(), null)
     }
     console.log([`${defects.length === 0 ? 'ok    ' : 'FAILED'} ${basename(file)} in ${name}`, ...defects].join('\n'))
     if (defects.length > 0) process.exitCode = 1

@@ -37,7 +37,7 @@ export async function checkLayout (page) {
  * @param {Page} page
  * @param {string} selector
  */
-async function click (page, selector, clickCount = 1) {
+export async function click (page, selector, clickCount = 1) {
   const { x, y } = await page.evaluate(selector => {
     const target = document.querySelector(selector)
     if (!target) throw new Error(`there is no ${selector}`)
@@ -188,6 +188,7 @@ export async function checkPlaces (page, address, lesson) {
   await page.goto(`${address}#${lesson.moments[0].name}`)
   await isAt(0)
   if (lesson.moments.length > 1) {
+    if (lesson.moments[0].asks) await page.keyboard.press('1')
     await page.keyboard.press('PageDown')
     await click(page, '#dark')
     await page.reload()
@@ -200,6 +201,7 @@ export async function checkPlaces (page, address, lesson) {
     await page.keyboard.press('ArrowLeft')
     await isAt(0)
   }
+  await page.evaluate(() => localStorage.clear())
   const course = await page.getAttribute('#saving', 'data-course')
   const answers = [{ lesson: 'other', step: '1.1', question: 'Which?', answer: '2', right: true }]
   for (const [text, said] of [['[1', /^\D+$/], [JSON.stringify({ name: 'Ann', course, answers, finished: [] }), /\b1\b/]]) {
@@ -222,8 +224,9 @@ export async function takeCourse (page, look) {
   await click(page, '#main')
   await page.waitForSelector('#next')
   await look('killed')
-  const first = page.locator('#course .cards a').first()
-  await page.fill('#search', (await first.innerText()).toUpperCase())
+  const title = await page.locator('#course .cards a').first().innerText()
+  const first = page.locator('#course .cards a').getByText(title, { exact: true })
+  await page.fill('#search', title.toUpperCase())
   assert.ok(await first.isVisible(), 'the search does not find a title')
   await look('found')
   await page.fill('#search', 'qqq')

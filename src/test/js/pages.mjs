@@ -139,7 +139,12 @@ async function checkFit (file, lesson) {
       await page.goto(address)
       await page.waitForSelector('.playing')
       defects.push(...(await findMisfits(page, lesson)).map(each => `${width}x${height} ${each}`))
-      await page.evaluate(() => sessionStorage.clear())
+      if (width === SCREENS[0][0]) {
+        await page.goto(address)
+        await page.waitForSelector('.playing')
+        defects.push(...(await findMisfits(page, lesson)).map(each => `${width}x${height}, with stored answers, ${each}`))
+      }
+      await page.evaluate(() => localStorage.clear())
     }
     await page.goto(address)
     await page.waitForSelector('.playing')
@@ -162,6 +167,9 @@ async function checkBarriers (file, lesson) {
       if (await page.locator('#player').count() > 0) await page.waitForSelector('.playing')
       for (const place of places) {
         await page.evaluate(place => { location.hash = place }, place)
+        // The link to a result opens at its question.
+        const at = lesson?.moments.findIndex(each => each.name === place) ?? -1
+        for (let i = 0; i < at && await page.getAttribute('#player', 'data-moment') !== place; i++) await page.keyboard.press('ArrowRight')
         assert.deepEqual(await findBarriers(page), [], `at #${place}`)
       }
     })

@@ -72,9 +72,11 @@ final class CourseIndex {
                         "");
         parts(html, true);
         questions(html);
-        PageParts.saving(html, library.courseId());
+        SavingControls.write(html, library.courseId());
         PageParts.writeDownloadNote(html);
-        return WebPage.of(sheet.end(), title, about, html.close("div"), frames.colors());
+        html.close("div");
+        SavingControls.questions(html);
+        return WebPage.of(sheet.end(), title, about, html, frames.colors());
     }
 
     private void firstScreen(Html html, LessonPage page) {

@@ -324,6 +324,7 @@ public final class LessonPage {
                 .close("div")
                 .open("div", "id", "controls")
                 .text("button", "‹ " + say("Back"), "id", "back")
+                .text("button", say("Ask again"), "id", "ask-again")
                 .text("button", say("Show that again"), "id", "again")
                 .open("input", "id", "time", "type", "range", "aria-label", say("The shown moment"))
                 .text("button", say("Start again"), "id", "restart")
@@ -345,6 +346,7 @@ public final class LessonPage {
                 .close("div")
                 .close("div");
         PageParts.footer(html, "");
+        SavingControls.questions(html);
         writeData(html);
         return WebPage.of(handout, lesson.title(), lesson.summary(), html, frames.colors());
     }
@@ -379,12 +381,30 @@ public final class LessonPage {
 
     private void ending(Html html, CourseLinks course) {
         Glossary glossary = model.glossaryProperty().get();
-        String score = say("Right answers: %s of %s.", "{0}", questions.size());
+        String score = say("Right answers: %s of %s.", "{0}", "{1}");
         String said = say("You said: %s", "{0}");
         String right = say("The right answer: %s", "{0}");
         html.open("div", "id", "ending", "role", "group", "aria-label", say("The end"))
                 .text("p", say("That was “%s”.", lesson.title()), "class", "sentence")
-                .text("p", score, "id", "score", "class", "task");
+                .empty("p", "id", "score", "class", "task", "data-text", score)
+                .text(
+                        "p",
+                        say(
+                                "You have answered differently before. Your first answers stay"
+                                        + " stored."),
+                        "id",
+                        "earlier",
+                        "class",
+                        "quiet")
+                .text(
+                        "p",
+                        say(
+                                "This lesson counts as done when you have played its last step"
+                                        + " yourself."),
+                        "id",
+                        "unfinished",
+                        "class",
+                        "quiet");
         if (lesson.isPuzzle()) {
             html.text("h2", say("How to prevent it"));
             new PuzzleText(lesson, html).remedy();
@@ -408,7 +428,7 @@ public final class LessonPage {
         }
         html.text("h2", variations.isEmpty() ? "" : say("Try this"));
         variations.forEach(each -> html.text("p", say("In Vitrine: %s", each)));
-        PageParts.saving(html, course.id());
+        SavingControls.write(html, course.id());
         html.close("div");
     }
 }

@@ -7,9 +7,6 @@ import dev.vitrine.ui.model.BuildInfo;
 
 /// The parts that the pages of lessons, runs and courses share. The script finds them by their ids.
 final class PageParts {
-    /// The maximum length of a student's name.
-    private static final int NAME_CHARS_MAX = 100;
-
     private PageParts() {}
 
     /// @param coursePage the address of the course's page; empty for none
@@ -59,34 +56,5 @@ final class PageParts {
                         "target",
                         "_top")
                 .close("p");
-    }
-
-    /// Writes the controls that save the student's work as a file for the teacher, and load it
-    /// again.
-    ///
-    /// @param course the id of a teacher's own course; empty for Vitrine's
-    static void saving(Html html, String course) {
-        String kept =
-                say("The file has your first answer to each question. Answers in it: %s", "{0}");
-        html.open("div", "id", "saving", "data-course", course)
-                .open("label")
-                .plainText(say("Your name"))
-                .open("input", "id", "student", "required", "", "maxlength", "" + NAME_CHARS_MAX)
-                .close("label")
-                .text("button", say("Save my answers…"), "id", "save")
-                .text(
-                        "button",
-                        say("Load saved answers…"),
-                        "id",
-                        "load",
-                        "data-wrong",
-                        say("This file has no answers of this course."))
-                .open("input", "id", "file", "type", "file", "accept", ".json", "hidden", "")
-                .open("details")
-                .text("summary", say("Another student?"))
-                .text("button", say("Delete all and start again"), "id", "forget")
-                .close("details")
-                .text("p", kept, "id", "kept", "class", "quiet")
-                .close("div");
     }
 }

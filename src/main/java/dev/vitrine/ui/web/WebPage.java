@@ -26,6 +26,8 @@ public final class WebPage {
                     "speech.js",
                     "stage.js",
                     "work.js",
+                    "saving.js",
+                    "attempt.js",
                     "code.js",
                     "auto.js",
                     "lesson.js",

@@ -10,8 +10,6 @@ const THINK_MS = 4000
 const GOES_ON_KEY = 'vitrine-auto'
 
 export class Auto {
-  // Whether it was on at any time since the lesson started. Then the lesson does not count as finished.
-  hasPlayed = false
   #isOn = false
   #timer = 0
 
@@ -58,7 +56,6 @@ export class Auto {
   /** @param {boolean} isOn */
   #turn (isOn) {
     this.#isOn = isOn
-    this.hasPlayed ||= isOn
     byId('auto').setAttribute('aria-pressed', String(isOn))
     this.read()
   }

@@ -44,12 +44,12 @@ export function isFreeSpace (event) {
 }
 
 /**
- * Puts a value into a translated text.
+ * Puts values into a translated text, at {0}, {1} and so on.
  * @param {string | undefined} template
- * @param {string | number} value
+ * @param {(string | number)[]} values
  */
-export function filled (template, value) {
-  return (template ?? '').replace('{0}', () => String(value))
+export function filled (template, ...values) {
+  return (template ?? '').replace(/\{(\d)\}/g, (_, index) => String(values[index]))
 }
 
 /**

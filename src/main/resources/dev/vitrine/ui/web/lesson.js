@@ -1,7 +1,8 @@
 // Takes the student through the moments of a lesson.
+import { Attempt } from './attempt.js'
 import { Auto } from './auto.js'
 import { clickInCode, showCode } from './code.js'
-import { all, byId, dataAt, element, field, filled, isFreeSpace, stored } from './dom.js'
+import { all, byId, dataAt, element, field, filled, isFreeSpace } from './dom.js'
 import { speak } from './speech.js'
 import { reducedMotion, wideScreen } from './stage.js'
 
@@ -28,33 +29,35 @@ export class Lesson {
   // The answer that is selected and not given yet.
   #selected = ''
 
-  /** @type {Map<string, string>} */
-  #answersByStep = new Map()
+  // The answer and the state of the shown question, to notice when another tab changes them.
+  #shownQuestion = ''
 
   // The place whose text a screen reader has said.
   #spokenAt = OPENING
 
   #endedAtMs = -Infinity
   #text = ''
-  #score = byId('score').textContent
-  #auto = new Auto(() => this.#isOver ? this.#auto.end() : this.#goTo(this.#at + 1, true))
+  #auto = new Auto(() => this.#isOver ? this.#auto.end() : this.#goOn(true))
 
   /**
    * @param {LessonData} data
    * @param {import('./stage.js').Stage} stage
-   * @param {import('./work.js').Work} work
+   * @param {import('./saving.js').Saving} saving
    */
-  constructor (data, stage, work) {
+  constructor (data, stage, saving) {
     this.data = data
     this.stage = stage
-    this.work = work
+    this.saving = saving
+    this.work = saving.work
+    this.attempt = new Attempt(data, saving.work)
   }
 
   start () {
     // The second click of a double click would skip what the first one shows.
     byId('main').onclick = event => { if (event.detail < 2) this.#press() }
-    byId('back').onclick = () => this.#goTo(this.#at - 1, false)
-    byId('restart').onclick = () => this.#restart()
+    byId('back').onclick = () => this.#goBack()
+    byId('restart').onclick = () => this.#reopen(0)
+    byId('ask-again').onclick = () => this.#reopen(this.#at)
     byId('again').onclick = () => this.#play()
     byId('time').oninput = () => {
       this.stage.stop()
@@ -69,24 +72,51 @@ export class Lesson {
     byId('text').addEventListener('click', clickInCode)
     byId('text').addEventListener('focusin', event => this.#light(dataAt(event, 'phrase')))
     addEventListener('keydown', event => this.#onKey(event))
-    addEventListener('forgotten', () => this.#restart())
-    addEventListener('popstate', () => this.#enter(this.#addressed(), false))
+    addEventListener('popstate', () => this.#followAddress())
     wideScreen.onchange = () => this.#enter(this.#at, false)
-    this.#answersByStep = new Map(Object.entries(JSON.parse(stored('sessionStorage', this.#key) ?? '{}')))
-    this.#enter(this.#addressed(), false)
+    this.saving.workOfAttempt = () => this.attempt.ownWork
+    this.saving.onDeleted = () => this.#goTo(0, false)
+    this.work.addEventListener('change', () => this.#followWork())
+    this.#followAddress()
     this.#auto.start()
   }
 
-  // Of the answers in this tab, which a reload must not lose. A page with other questions has another key.
-  get #key () {
-    return `vitrine-answers:${location.pathname}:${Object.values(this.data.questions).map(each => each.text).join()}`
-  }
-
-  // The place that the address names: a moment such as #2.3-ask, the first one of #step-2.3, or #done.
-  #addressed () {
+  // Shows the place that the address names: a moment such as #2.3-ask, the first one of #step-2.3, or #done.
+  #followAddress () {
     const { moments } = this.data
     const name = location.hash.slice(1)
-    return name === 'done' ? moments.length : moments.findIndex(each => each.name === name || `step-${each.step}` === name)
+    const named = name === 'done' ? moments.length : moments.findIndex(each => each.name === name || `step-${each.step}` === name)
+    // A reload keeps this state, and a link has none.
+    this.attempt.isOwnStep = history.state?.ownStepOf === this.work.student.id
+    this.#showInPlaceOf(named)
+  }
+
+  #followWork () {
+    if (this.#isOver) this.#showEnding()
+    else if (this.#shownQuestion !== this.#questionState) this.#showInPlaceOf(this.#at)
+  }
+
+  /**
+   * Shows a place, or its open question, without a new entry in the browser's history.
+   * @param {number} at
+   */
+  #showInPlaceOf (at) {
+    this.#enter(this.#questionOr(at), false)
+    if (this.#at !== at) this.#writeAddress('replaceState')
+  }
+
+  /**
+   * Nobody sees the result of a step before its open question.
+   * @param {number} at
+   */
+  #questionOr (at) {
+    const step = this.data.moments[at]?.step
+    const question = this.data.moments.findIndex(each => each.asks && each.step === step)
+    return question >= 0 && question < at && this.attempt.isOpen(step) ? question : at
+  }
+
+  get #questionState () {
+    return `${this.attempt.isOpen(this.#moment.step)} ${this.attempt.answer(this.#moment.step)}`
   }
 
   get #isOver () {
@@ -98,7 +128,7 @@ export class Lesson {
   }
 
   get #answer () {
-    return this.#answersByStep.get(this.#moment.step) ?? this.#selected
+    return this.attempt.answer(this.#moment.step) || this.#selected
   }
 
   get #view () {
@@ -106,7 +136,7 @@ export class Lesson {
   }
 
   get #waitsForAnswer () {
-    return this.#at !== OPENING && !this.#isOver && this.#moment.asks && !this.#answersByStep.has(this.#moment.step)
+    return this.#at !== OPENING && !this.#isOver && this.#moment.asks && this.attempt.isOpen(this.#moment.step)
   }
 
   // The code stands beside its picture.
@@ -145,11 +175,11 @@ export class Lesson {
     if (!isTaken && FORWARD.includes(event.key) && !this.#isOver) {
       event.preventDefault()
       // A teacher may go on without an answer.
-      if (this.#waitsForAnswer && !this.#selected) this.#goTo(this.#at + 1, true)
+      if (this.#waitsForAnswer && !this.#selected) this.#goOn(false)
       else this.#press()
     } else if (!isTaken && BACKWARD.includes(event.key) && this.#at !== OPENING) {
       event.preventDefault()
-      this.#goTo(this.#at - 1, false)
+      this.#goBack()
     } else if (!this.#isOver && (isFreeSpace(event) || isOnSelected || isTyped)) {
       event.preventDefault()
       this.#press()
@@ -167,25 +197,26 @@ export class Lesson {
     if (performance.now() - this.#endedAtMs < LATE_MS) return
     if (this.#isActing) {
       this.#goTo(this.#at, false)
-    } else if (!this.#waitsForAnswer) {
-      this.#goTo(this.#at + 1, true)
-    } else if (this.#selected) {
-      this.#answersByStep.set(this.#moment.step, this.#selected)
-      this.#keepAnswers()
-      this.work.add(this.#entry(this.#moment.step))
-      this.#goTo(this.#at + 1, true)
+    } else if (!this.#waitsForAnswer || this.#selected) {
+      this.#goOn(false)
     }
   }
 
-  #restart () {
-    this.#auto.hasPlayed = false
-    this.#answersByStep.clear()
-    this.#keepAnswers()
-    this.#goTo(0, false)
+  /** @param {boolean} isAuto */
+  #goOn (isAuto) {
+    const at = this.#at
+    this.attempt.goOn(at, this.#selected, isAuto)
+    this.#goTo(this.#questionOr(at + 1), true)
   }
 
-  #keepAnswers () {
-    stored('sessionStorage', this.#key, JSON.stringify(Object.fromEntries(this.#answersByStep)))
+  #goBack () {
+    this.#goTo(this.#questionOr(this.#at - 1), false)
+  }
+
+  /** @param {number} at */
+  #reopen (at) {
+    this.attempt.reopen(at)
+    this.#goTo(at, false)
   }
 
   /** @param {string} answer */
@@ -197,25 +228,6 @@ export class Lesson {
     all('#text pre').forEach((output, index) => { output.scrollLeft = scrolled[index] })
   }
 
-  /**
-   * @param {string} step
-   * @returns {Answer}
-   */
-  #entry (step) {
-    const asked = this.data.questions[step]
-    const given = this.#answersByStep.get(step) ?? ''
-    const choice = asked.choices.find(each => each.value === given)
-    return {
-      lesson: this.data.id,
-      case: this.data.caseNumber || undefined,
-      step,
-      question: asked.text,
-      answer: choice?.text ?? given,
-      choice: choice?.number,
-      right: given === asked.right
-    }
-  }
-
   // ---- what the student sees
 
   /**
@@ -225,14 +237,20 @@ export class Lesson {
   #goTo (at, moves) {
     const isNew = at !== this.#at
     this.#enter(at, moves && !reducedMotion.matches)
-    try {
-      if (isNew) history.pushState(null, '', `#${this.#isOver ? 'done' : byId('player').dataset.moment}`)
-    } catch {
-      // A frame with a sandbox has no address of its own.
-    }
+    if (isNew) this.#writeAddress('pushState')
     // The next Tab leads to the terms and the answers. With the focus on the text itself, a screen reader would say it twice.
     byId('step').focus({ preventScroll: true })
     scrollTo(0, 0)
+  }
+
+  /** @param {'pushState' | 'replaceState'} method */
+  #writeAddress (method) {
+    const state = this.attempt.isOwnStep ? { ownStepOf: this.work.student.id } : null
+    try {
+      history[method](state, '', `#${this.#isOver ? 'done' : byId('player').dataset.moment}`)
+    } catch {
+      // A frame with a sandbox has no address of its own.
+    }
   }
 
   /**
@@ -244,6 +262,7 @@ export class Lesson {
     this.#isTooHigh = isTooHigh
     this.#at = at
     this.#selected = ''
+    this.#shownQuestion = this.#questionState
     const { name, chapter, isResult } = this.#moment
     const count = this.data.moments.length
     const isStep = at !== OPENING && !this.#isOver
@@ -293,6 +312,7 @@ export class Lesson {
       return button
     }))
     if (asks) all('#choices, #number').forEach(each => each.setAttribute('aria-label', this.data.questions[step].text))
+    byId('ask-again').hidden = !asks || this.#waitsForAnswer
     byId('typing').hidden = !asks || choices.length > 0
     field('number').value = this.#answer
     field('number').disabled = !this.#waitsForAnswer
@@ -323,7 +343,7 @@ export class Lesson {
     speak(...texts, this.#isOver || this.#at === OPENING ? '' : change)
   }
 
-  // Who comes by a link has given no answer, and so no wrong one.
+  // Who has gone on without an answer has given no wrong one.
   #showNoVerdict () {
     for (const verdict of all('#verdict')) {
       verdict.className = 'quiet'
@@ -367,19 +387,20 @@ export class Lesson {
   }
 
   #showEnding () {
-    const answers = [...this.#answersByStep.keys()].map(step => this.#entry(step))
+    const answers = this.attempt.entries
     const missed = answers.filter(each => !each.right)
     const { said, right } = byId('missed').dataset
     byId('score').hidden = answers.length === 0
-    byId('score').textContent = filled(this.#score, answers.length - missed.length)
+    byId('score').textContent = filled(byId('score').dataset.text, answers.length - missed.length, answers.length)
+    byId('earlier').hidden = !this.attempt.differsFromStored
+    byId('unfinished').hidden = !this.data.counts || this.work.all.finished.includes(this.data.id)
     byId('mistakes').hidden = missed.length === 0
     byId('missed').replaceChildren(...missed.map(each => {
       const { because, advice } = this.data.questions[each.step]
       const item = element('li', each.question)
-      const lines = { bad: `✗ ${filled(said, each.answer)}`, good: `✓ ${filled(right, because)}`, quiet: advice }
+      const lines = { bad: `✗ ${filled(said, each.answer)}`, good: this.attempt.valueOnPage(each) && `✓ ${filled(right, because)}`, quiet: advice }
       item.append(...Object.entries(lines).map(([className, text]) => Object.assign(element('div', text), { className })))
       return item
     }))
-    if (this.data.counts && !this.#auto.hasPlayed) this.work.finish(this.data.id)
   }
 }

@@ -3,6 +3,7 @@ import { startFront, startSearch } from './course.js'
 import { byId, stored, unpack } from './dom.js'
 import { Lesson } from './lesson.js'
 import { startRun } from './run.js'
+import { Saving } from './saving.js'
 import { Stage } from './stage.js'
 import { Work } from './work.js'
 
@@ -43,13 +44,14 @@ byId('dark').onclick = () => {
   stored('localStorage', THEME_KEY, page.classList.contains('dark') ? 'dark' : 'light')
 }
 
-const work = document.getElementById('saving') && new Work()
+const saving = document.getElementById('saving') && new Saving(new Work(byId('saving').dataset.course ?? ''))
 const stage = document.getElementById('stage') && await Stage.open()
-const data = stage ? (await unpack(work ? 'lesson' : 'run')).map(line => JSON.parse(line)) : []
+const data = stage ? (await unpack(saving ? 'lesson' : 'run')).map(line => JSON.parse(line)) : []
 page.classList.add('playing')
 byId('no-script').remove()
+saving?.start()
 if (document.getElementById('course')) {
   startSearch()
   if (stage) startFront(data[0], stage)
-} else if (stage && work) new Lesson(data[0], stage, work).start()
+} else if (stage && saving) new Lesson(data[0], stage, saving).start()
 else if (stage) startRun(data, stage)

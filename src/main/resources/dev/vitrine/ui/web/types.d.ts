@@ -35,8 +35,12 @@ interface Asked { text: string, choices: Choice[], right: string, because: strin
 
 interface LessonData { id: string, caseNumber: number, counts: boolean, moments: Moment[], questions: Record<string, Asked> }
 
-interface Answer { lesson: string, case?: number, step: string, question: string, answer: string, choice?: number, right: boolean }
+interface Answer { lesson: string, case?: number, step: string, question: string, answer: string, choice?: number, right?: boolean }
 
-interface StudentWork { answers: Answer[], finished: string[] }
+interface StudentWork { answers: Answer[], finished: string[], challenges?: { lesson: string }[], exercises?: { lesson: string }[] }
 
-interface SavedWork { name: string, course?: string, answers: Answer[], finished?: string[] }
+// An older file has no list of finished lessons.
+interface SavedWork extends StudentWork { name?: string, course?: string }
+
+// Whose work the browser has. The id changes when another student begins. Only the script has this.
+interface Student { id: string, name: string, savedItems: number }

@@ -1,128 +1,197 @@
-// Keeps a student's answers in the browser, and saves them as the file for the teacher.
-import { all, byId, field, filled } from './dom.js'
+// The one place of a student's work in a course: the browser's localStorage. All pages and tabs read it.
 
-// The answers to a whole course have some kilobytes.
-const FILE_BYTES_MAX = 5_000_000
+const LISTS = /** @type {const} */ (['answers', 'finished', 'challenges', 'exercises'])
 
-export class Work {
-  #course = byId('saving').dataset.course
-  #key = `vitrine-work-1:${this.#course}`
-  #template = byId('kept').textContent
+/** @typedef {Required<StudentWork>[typeof LISTS[number]][number]} WorkItem */
 
+// Sends the event `change` when the work has changed, in this tab or in another one.
+export class Work extends EventTarget {
   /** @type {StudentWork} */
-  #work = { answers: [], finished: [] }
+  all = { answers: [], finished: [] }
 
-  // A frame or a private window may have no storage. Then the work lasts as long as the page.
-  #hasStorage = true
+  /** @type {Student} */
+  student = { id: '', name: '', savedItems: 0 }
 
-  constructor () {
-    byId('save').onclick = () => this.#save()
-    byId('load').onclick = () => {
-      // Only now, or a screen reader would say the count in place of the lesson's end.
-      byId('kept').setAttribute('role', 'status')
-      byId('file').click()
-    }
-    byId('file').onchange = () => this.#load()
-    byId('forget').onclick = () => {
-      this.#change(work => Object.assign(work, { answers: [], finished: [] }))
-      field('student').value = ''
-      dispatchEvent(new Event('forgotten'))
-    }
-    addEventListener('pageshow', () => this.#change(() => {}))
-    this.#change(() => {})
+  // False in a frame or a private window without storage, and if the storage is full or unreadable. Then the work lasts as long as the page.
+  isStored = true
+
+  // Whether the storage has work that this page cannot read. It is not overwritten without a question.
+  #hasUnreadWork = false
+
+  /** @param {string} course */
+  constructor (course) {
+    super()
+    this.course = course
+    this.workKey = `vitrine-work-1:${course}`
+    // A page of an older version copies all fields of the work into its file. So the student has a separate key.
+    this.studentKey = `vitrine-student-1:${course}`
+    for (const type of ['storage', 'pageshow']) addEventListener(type, () => this.refresh())
+    this.refresh()
+  }
+
+  get isEmpty () {
+    return itemsOf(this.all).length === 0 && !this.#hasUnreadWork
+  }
+
+  // The work of one student only grows, so a count is enough.
+  get isSaved () {
+    return itemsOf(this.all).length === this.student.savedItems && !this.#hasUnreadWork
   }
 
   /**
-   * Only the first answer to a question counts.
-   * @param {Answer} answer
+   * @param {string} lesson
+   * @param {string} step
    */
-  add (answer) {
-    this.#change(({ answers }) => {
-      if (!answers.some(each => each.lesson === answer.lesson && each.step === answer.step)) {
-        answers.push(answer)
-      }
-    })
-  }
-
-  /** @param {string} lesson */
-  finish (lesson) {
-    this.#change(work => { work.finished = [...new Set([...work.finished, lesson])] })
+  firstAnswer (lesson, step) {
+    return this.all.answers.find(each => each.lesson === lesson && each.step === step)
   }
 
   /**
-   * Reads first, because another tab may have added something.
-   * @param {(work: StudentWork) => void} change
+   * Adds what is new. So only the first answer to a question counts. It can still get its verdict.
+   * @param {Partial<StudentWork>} more
+   * @param {string} name for a student who has none yet
    */
-  #change (change) {
-    this.#withStorage(() => {
-      const stored = JSON.parse(localStorage.getItem(this.#key) ?? '{}')
-      if (Array.isArray(stored.answers) && Array.isArray(stored.finished)) this.#work = stored
-    })
-    change(this.#work)
-    this.#withStorage(() => localStorage.setItem(this.#key, JSON.stringify(this.#work)))
-    byId('kept').textContent = filled(this.#template, this.#work.answers.length)
-    for (const sign of all('[data-lesson]')) {
-      sign.textContent = this.#work.finished.includes(sign.dataset.lesson ?? '') ? byId('course').dataset.done ?? '' : ''
-    }
+  add (more, name = '') {
+    this.refresh()
+    const known = new Set(itemsOf(this.all).map(keyOf))
+    const all = listsOf(list => [...this.all[list] ?? [], ...(more[list] ?? []).filter(item => !known.has(keyOf([list, item])))])
+    const answers = all.answers.map(first => withVerdict(first, more.answers ?? []))
+    this.#write({ ...all, answers }, { ...this.student, name: this.student.name || name })
   }
 
-  /** @param {() => void} use */
-  #withStorage (use) {
+  /**
+   * Deletes all work, because another student begins. Ask the user first.
+   * @param {Partial<StudentWork>} work the new student's
+   * @param {string} name
+   */
+  replace (work, name = '') {
+    this.isStored = true
+    this.#hasUnreadWork = false
+    this.#write(listsOf(list => work[list] ?? []), { id: crypto.getRandomValues(new Uint32Array(2)).join('-'), name, savedItems: 0 })
+  }
+
+  /** @param {string} name on the file that has all of the work now */
+  markSaved (name) {
+    this.#write(this.all, { ...this.student, name, savedItems: itemsOf(this.all).length })
+  }
+
+  // Reads what other tabs have stored.
+  refresh () {
+    if (!this.isStored) return
+    const before = JSON.stringify([this.all, this.student])
     try {
-      if (this.#hasStorage) use()
+      const text = localStorage.getItem(this.workKey)
+      this.#hasUnreadWork = true
+      const all = JSON.parse(text ?? '{"answers":[]}')
+      const student = JSON.parse(localStorage.getItem(this.studentKey) ?? '{}')
+      if (!isWork(all)) throw new Error('This is not the work of a student.')
+      this.#hasUnreadWork = false
+      this.all = listsOf(list => all[list] ?? [])
+      this.student = { id: '', name: '', savedItems: 0, ...student }
     } catch {
-      this.#hasStorage = false
+      this.isStored = false
     }
+    if (!this.isStored || before !== JSON.stringify([this.all, this.student])) this.dispatchEvent(new Event('change'))
   }
 
-  // Adds the answers of a saved file. Those that this browser has stay the first ones.
-  async #load () {
-    const file = field('file').files?.[0]
-    const sheet = file && file.size <= FILE_BYTES_MAX ? sheetIn(await file.text()) : null
-    field('file').value = ''
-    if (!sheet || (sheet.course ?? '') !== this.#course) {
-      byId('kept').textContent = byId('load').dataset.wrong ?? ''
-      return
+  /**
+   * @param {StudentWork} all
+   * @param {Student} student
+   */
+  #write (all, student) {
+    this.all = all
+    this.student = student
+    try {
+      if (this.isStored) {
+        localStorage.setItem(this.workKey, JSON.stringify(all))
+        localStorage.setItem(this.studentKey, JSON.stringify(student))
+      }
+    } catch {
+      this.isStored = false
     }
-    this.#change(work => {
-      const known = new Set(work.answers.map(each => `${each.lesson} ${each.step}`))
-      work.answers = work.answers.concat(sheet.answers.filter(each => !known.has(`${each.lesson} ${each.step}`)))
-      work.finished = [...new Set([...work.finished, ...sheet.finished ?? []])]
-    })
-    field('student').value ||= sheet.name
-  }
-
-  #save () {
-    const name = field('student').value.trim()
-    field('student').value = name
-    if (!field('student').reportValidity()) return
-    this.#change(() => {})
-    const sheet = { name, course: this.#course || undefined, date: localDate(), ...this.#work }
-    const link = document.createElement('a')
-    link.href = URL.createObjectURL(new Blob([JSON.stringify(sheet, null, 2)], { type: 'application/json' }))
-    link.download = `${['answers', ...name.match(/[\p{L}\p{M}\p{N}]+/gu) ?? []].join('-')}.json`
-    link.click()
+    this.dispatchEvent(new Event('change'))
   }
 }
 
 /**
- * @param {string} text
- * @returns {SavedWork | null} null unless it is a file with answers
+ * Whether parsed JSON has the lists of a student's work. Only a file from the window has challenges and exercises.
+ * @param {any} value
+ * @returns {value is StudentWork}
  */
-function sheetIn (text) {
-  try {
-    /** @type {SavedWork} */
-    const sheet = JSON.parse(text)
-    const texts = [sheet.name, ...sheet.finished ?? [], ...sheet.answers.flatMap(each => [each.lesson, each.step, each.question, each.answer])]
-    return texts.every(each => typeof each === 'string') ? sheet : null
-  } catch {
-    return null
-  }
+export function isWork (value) {
+  if (!Array.isArray(value?.answers) || !LISTS.every(list => Array.isArray(value[list] ?? []))) return false
+  /** @type {StudentWork} */
+  const { answers, finished, challenges, exercises } = value
+  const texts = [
+    ...answers.flatMap(each => [each?.lesson, each?.step, each?.question, each?.answer]),
+    ...finished ?? [],
+    ...[...challenges ?? [], ...exercises ?? []].map(each => each?.lesson)
+  ]
+  return texts.every(each => typeof each === 'string') && answers.every(each => !('right' in each) || typeof each.right === 'boolean')
 }
 
-// Such as 2026-10-05T14:30:00+02:00.
-function localDate () {
-  const aheadMs = -new Date().getTimezoneOffset() * 60_000
-  const zone = (aheadMs < 0 ? '-' : '+') + new Date(Math.abs(aheadMs)).toISOString().slice(11, 16)
-  return new Date(Date.now() + aheadMs).toISOString().slice(0, 19) + zone
+/**
+ * Counts the items of `work` that `other` does not have, and those for which it has another result.
+ * @param {StudentWork} work
+ * @param {StudentWork} other
+ */
+export function differences (work, other) {
+  const others = new Map(itemsOf(other).map(each => [keyOf(each), each[1]]))
+  const unequal = itemsOf(work).filter(each => !agree(each[1], others.get(keyOf(each))))
+  const missing = unequal.filter(each => !others.has(keyOf(each))).length
+  return { missing, changed: unequal.length - missing }
+}
+
+/**
+ * An answer from the window has no verdict if the student has left its step early. It gets that of the same answer.
+ * @param {Answer} first
+ * @param {Answer[]} later
+ * @returns {Answer}
+ */
+function withVerdict (first, later) {
+  if ('right' in first) return first
+  const { lesson, step, question } = first
+  const same = later.find(each => each.lesson === lesson && each.step === step && each.question === question && agree(first, each))
+  return same && 'right' in same ? { ...first, right: same.right } : first
+}
+
+/**
+ * @param {(list: typeof LISTS[number]) => WorkItem[]} items
+ * @returns {StudentWork} without empty lists of challenges and exercises
+ */
+function listsOf (items) {
+  const lists = LISTS.map(list => [list, items(list)]).filter(([, its]) => its.length > 0)
+  return { answers: [], finished: [], ...Object.fromEntries(lists) }
+}
+
+/**
+ * @param {StudentWork} work
+ * @returns {[string, WorkItem][]} each with the name of its list
+ */
+function itemsOf (work) {
+  return LISTS.flatMap(list => (work[list] ?? []).map(item => /** @type {[string, WorkItem]} */ ([list, item])))
+}
+
+/** @param {[string, WorkItem]} entry */
+function keyOf ([list, item]) {
+  return JSON.stringify(typeof item === 'string' ? [list, item] : [list, item.lesson, isAnswer(item) ? item.step : ''])
+}
+
+/**
+ * Whether two items with the same key have the same result. The language of an answer does not matter, nor does a missing verdict.
+ * @param {WorkItem} one
+ * @param {WorkItem | undefined} other
+ */
+function agree (one, other) {
+  if (!isAnswer(one) || !isAnswer(other)) return JSON.stringify(one) === JSON.stringify(other)
+  const isSameAnswer = one.choice && other.choice ? one.choice === other.choice : one.answer === other.answer
+  return isSameAnswer && one.case === other.case && (one.right ?? other.right) === (other.right ?? one.right)
+}
+
+/**
+ * @param {WorkItem | undefined} item
+ * @returns {item is Answer}
+ */
+function isAnswer (item) {
+  return typeof item === 'object' && 'step' in item
 }
