@@ -224,6 +224,8 @@ export async function takeCourse (page, look) {
   await click(page, '#main')
   await page.waitForSelector('#next')
   await look('killed')
+  assert.doesNotMatch(await page.innerText('#text'), /Not quite|Right answer/, 'the page judges an answer, and has asked nothing')
+  assert.match(await page.innerText('#text'), /^Broker 2 /, 'the page does not say what has happened')
   const title = await page.locator('#course .cards a').first().innerText()
   const first = page.locator('#course .cards a').getByText(title, { exact: true })
   await page.fill('#search', title.toUpperCase())

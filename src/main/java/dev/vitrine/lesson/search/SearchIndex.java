@@ -1,5 +1,6 @@
 package dev.vitrine.lesson.search;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -50,6 +51,10 @@ public final class SearchIndex<T> {
         }
     }
 
+    /// @param weight how much the text says about the thing
+    public record Text<T>(T thing, String text, double weight) {}
+
+    private final List<Text<T>> texts = new ArrayList<>();
     private final Set<T> things = new LinkedHashSet<>();
     private final Map<String, Map<T, Mentions>> stems = new HashMap<>();
 
@@ -63,6 +68,7 @@ public final class SearchIndex<T> {
     ///
     /// @param weight how much the text says about the thing
     public void add(T thing, String text, double weight) {
+        texts.add(new Text<>(thing, text, weight));
         things.add(thing);
         List<String> words = SearchWords.of(text);
         for (String word : words) {
@@ -71,6 +77,16 @@ public final class SearchIndex<T> {
         }
         pairsOf(SearchWords.withoutFillers(words))
                 .forEach(pair -> mention(pairs, pair, thing, weight));
+    }
+
+    /// All that was added, in order. The script of a web page builds the same index from it.
+    public List<Text<T>> texts() {
+        return List.copyOf(texts);
+    }
+
+    /// The words that a query leaves out, in the form in which the index compares words.
+    public static List<String> fillers() {
+        return SearchWords.FILLERS.stream().sorted().toList();
     }
 
     private void mention(Map<String, Map<T, Mentions>> in, String key, T thing, double weight) {

@@ -17,7 +17,7 @@ final class SearchWords {
     private static final Pattern DOUBLE_LETTER = Pattern.compile("(\\p{L})\\1");
 
     /// The words of a question that say nothing about its subject.
-    private static final Set<String> FILLERS =
+    static final Set<String> FILLERS =
             new HashSet<>(
                     of(
 """

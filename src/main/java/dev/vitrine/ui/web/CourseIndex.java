@@ -21,8 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The first page of a site: a cluster in motion, a search, the lessons with their pictures, and
 /// the questions.
@@ -70,12 +68,18 @@ final class CourseIndex {
                         "status",
                         "hidden",
                         "");
+        html.open("section", "hidden", "")
+                .text("h2", say("Lessons"))
+                .text("p", say("The best match comes first."))
+                .empty("ul", "id", "found", "class", "cards")
+                .close("section");
         parts(html, true);
         questions(html);
         SavingControls.write(html, library.courseId());
         PageParts.writeDownloadNote(html);
         html.close("div");
         SavingControls.questions(html);
+        SearchData.of(library).writeTo(html);
         return WebPage.of(sheet.end(), title, about, html, frames.colors());
     }
 
@@ -136,7 +140,7 @@ final class CourseIndex {
         }
         html.open("section").text("h2", title).text("p", about).open("ul", "class", "cards");
         for (Lesson each : part) {
-            html.open("li", "data-words", hasPictures ? keywords(each) : "");
+            html.open("li", "data-found", SearchData.keyOf(each.id()));
             Drawing picture = pictures.get(each.id());
             if (hasPictures && picture != null) {
                 html.open(
@@ -162,20 +166,6 @@ final class CourseIndex {
         html.close("ul").close("section");
     }
 
-    /// The search keywords of a lesson, in addition to the text of its card.
-    private String keywords(Lesson lesson) {
-        return Stream.of(
-                        lesson.tags().stream(),
-                        lesson.learnt().stream(),
-                        lesson.explains().stream().flatMap(this::keywords))
-                .flatMap(words -> words)
-                .collect(Collectors.joining(" "));
-    }
-
-    private Stream<String> keywords(GlossaryTerm term) {
-        return library.glossary().namesAndSettings(term);
-    }
-
     /// Writes the list of questions. Each question unfolds to its glossary entry and a link to its
     /// step.
     private void questions(Html html) {
@@ -190,10 +180,7 @@ final class CourseIndex {
         for (CourseQuestion each : questions) {
             GlossaryTerm term = GlossaryTerm.of(each.term());
             boolean hasEntry = glossary.terms().contains(term);
-            html.open(
-                            "li",
-                            "data-words",
-                            hasEntry ? keywords(term).collect(Collectors.joining(" ")) : "")
+            html.open("li", "data-found", SearchData.keyOf(each, questions))
                     .open("details")
                     .text("summary", each.text());
             if (hasEntry) {

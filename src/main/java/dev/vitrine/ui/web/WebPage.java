@@ -33,6 +33,7 @@ public final class WebPage {
                     "lesson.js",
                     "run.js",
                     "course.js",
+                    "search.js",
                     "main.js");
 
     private WebPage() {}

@@ -1,9 +1,10 @@
 // Starts the player. Until then, and in a browser that cannot run it, the page is a hand-out.
-import { startFront, startSearch } from './course.js'
+import { startFront } from './course.js'
 import { byId, stored, unpack } from './dom.js'
 import { Lesson } from './lesson.js'
 import { startRun } from './run.js'
 import { Saving } from './saving.js'
+import { startSearch } from './search.js'
 import { Stage } from './stage.js'
 import { Work } from './work.js'
 
@@ -47,11 +48,12 @@ byId('dark').onclick = () => {
 const saving = document.getElementById('saving') && new Saving(new Work(byId('saving').dataset.course ?? ''))
 const stage = document.getElementById('stage') && await Stage.open()
 const data = stage ? (await unpack(saving ? 'lesson' : 'run')).map(line => JSON.parse(line)) : []
+const searched = document.getElementById('course') && await unpack('searched')
 page.classList.add('playing')
 byId('no-script').remove()
 saving?.start()
-if (document.getElementById('course')) {
-  startSearch()
+if (searched) {
+  startSearch(JSON.parse(searched[0]))
   if (stage) startFront(data[0], stage)
 } else if (stage && saving) new Lesson(data[0], stage, saving).start()
 else if (stage) startRun(data, stage)

@@ -1,4 +1,4 @@
-// What Java writes into a page. PageFrames, LessonData, RunPage and AnswerSheet explain the fields.
+// What Java writes into a page. PageFrames, LessonData, RunPage, SearchData and AnswerSheet explain the fields.
 
 interface Frame { width: number, height: number, shapes: number[] }
 
@@ -44,3 +44,7 @@ interface SavedWork extends StudentWork { name?: string, course?: string }
 
 // Whose work the browser has. The id changes when another student begins. Only the script has this.
 interface Student { id: string, name: string, savedItems: number }
+
+interface SearchText { thing: string, text: string, weight: number }
+
+interface SearchData { lessons: SearchText[], questions: SearchText[], fillers: string[], errors: { message: string, term: string }[] }
