@@ -1160,9 +1160,10 @@
       <id>bench</id>
       <properties>
         <bench>dev.vitrine.ui.FrameBench</bench>
-        <situations>idle,everyday,failover,seek,dense,sides</situations>
+        <situations>idle,everyday,failover,seek,sides</situations>
         <glass>Headless</glass>
         <load>burst 100000 1000</load>
+        <busy>200 20</busy>
         <!-- One option for the JVM, or @FILE. This one changes nothing. -->
         <options>-Xshare:auto</options>
       </properties>
@@ -1189,6 +1190,7 @@
                     <argument>--sun-misc-unsafe-memory-access=allow</argument>
                     <argument>-Dsituations=${situations}</argument>
                     <argument>-Dload=${load}</argument>
+                    <argument>-Dbusy=${busy}</argument>
                     <argument>${options}</argument>
                     <argument>-classpath</argument>
                     <classpath/>

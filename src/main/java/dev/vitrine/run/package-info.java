@@ -1,6 +1,7 @@
 /// A run without a window.
 ///
-/// 1. [Run] is a [LiveRun], a running cluster with its clients, or a [RecordedRun].
+/// 1. [Run] is a [LiveRun], a running cluster with its clients, or a [RecordedRun]. A [LiveFeed]
+///    records a running cluster, and computes its snapshots.
 /// 2. [RunData] reads the data that a snapshot does not contain: [LiveData] from the nodes and
 ///    clients, and a [RecordedMoment] from the recording.
 /// 3. [ClusterSetup] is the cluster that the user asks for.

@@ -32,6 +32,10 @@ final class Footprint {
                 openFileBytes("/vitrine-recording-") / MB);
     }
 
+    static long residentMb() {
+        return Math.round(status("VmRSS") / MB);
+    }
+
     static long liveHeapBytes() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();

@@ -1,10 +1,8 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.fault.Fault;
-import dev.vitrine.picture.gallery.DenseTraffic;
 import dev.vitrine.picture.motion.episode.EpisodePlayer;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.support.memory.GarbageWatch;
@@ -26,9 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /// How fast the window draws: `mvn -Pbench`. Not a test, as its numbers are a machine's.
 ///
@@ -41,14 +36,13 @@ import java.util.concurrent.TimeUnit;
 /// without the cluster's and the collector's.
 final class FrameBench {
     private static final List<String> SITUATIONS =
-            List.of("idle", "everyday", "seek", "failover", "dense", "sides");
+            List.of("idle", "everyday", "seek", "failover", "sides");
     private static final int WIDTH = 1_440;
     private static final int HEIGHT = 900;
     private static final long WARM_MS = 10_000;
     private static final long MEASURED_MS = 12_000;
     private static final long FAILOVER_MS = 4_000;
     private static final long NANOS_PER_MS = 1_000_000;
-    private static final long TELL_EVERY_MS = 5;
     private static final int SEEKS = 500;
     private static final int EVENTS = 10_000;
 
@@ -86,9 +80,6 @@ final class FrameBench {
         if (wanted.contains("failover")) {
             bench.failover();
         }
-        if (wanted.contains("dense")) {
-            bench.dense();
-        }
         if (wanted.contains("sides")) {
             bench.sides();
         }
@@ -106,7 +97,7 @@ final class FrameBench {
         }
     }
 
-    private static Shown window(EventHub hub) {
+    private static Shown window() {
         return Fx.on(() -> {
             WindowParts window =
                     new WindowParts(
@@ -116,17 +107,13 @@ final class FrameBench {
             Stage stage = new Stage();
             stage.setWidth(WIDTH);
             stage.setHeight(HEIGHT);
-            if (hub == null) {
-                window.open(stage);
-            } else {
-                window.watch(stage, hub);
-            }
+            window.open(stage);
             return new Shown(window, stage);
         });
     }
 
     private void ofThreeBrokers(List<String> wanted) throws InterruptedException {
-        Shown shown = window(null);
+        Shown shown = window();
         Await.until("the cluster runs", () -> shown.window().session() != null);
         Session session = shown.window().session();
         session.awaitReady();
@@ -189,7 +176,7 @@ final class FrameBench {
     }
 
     private void sides() throws InterruptedException {
-        Shown shown = window(null);
+        Shown shown = window();
         WindowParts window = shown.window();
         Await.until("the cluster runs", () -> window.session() != null);
         Session one = window.session();
@@ -212,21 +199,6 @@ final class FrameBench {
                         window.stage().drawing().element("right-broker-3") != null
                                 && !window.session().isReplaying());
         measure(shown, "sides: two clusters, each with 10 records a second and a consumer");
-        shown.close();
-    }
-
-    private void dense() throws InterruptedException {
-        EventHub hub = new EventHub();
-        Shown shown = window(hub);
-        DenseTraffic traffic = new DenseTraffic(hub);
-        ScheduledExecutorService teller = Executors.newSingleThreadScheduledExecutor();
-        teller.scheduleAtFixedRate(
-                () -> traffic.pass(TELL_EVERY_MS),
-                TELL_EVERY_MS,
-                TELL_EVERY_MS,
-                TimeUnit.MILLISECONDS);
-        measure(shown, "dense: 10 brokers × 200 partitions, 20 consumers, 1 000 records a second");
-        teller.shutdownNow();
         shown.close();
     }
 
@@ -260,7 +232,7 @@ final class FrameBench {
 
     /// A quick failover has the most movement in the shortest time.
     private void failover() throws InterruptedException {
-        Shown shown = window(null);
+        Shown shown = window();
         Await.until("the cluster runs", () -> shown.window().session() != null);
         Session session = shown.window().session();
         session.awaitReady();

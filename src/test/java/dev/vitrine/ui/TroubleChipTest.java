@@ -64,9 +64,14 @@ final class TroubleChipTest {
                         false,
                         window -> {
                             TimeTravel travel = window.travel();
-                            travel.add(new Event.MetadataLogMoved(1, began.fromMs() - 9_000, 1, 1));
-                            travel.add(
-                                    new Event.MetadataLogMoved(1, began.fromMs() + 90_000, 2, 2));
+                            travel.recording()
+                                    .add(
+                                            new Event.MetadataLogMoved(
+                                                    1, began.fromMs() - 9_000, 1, 1));
+                            travel.recording()
+                                    .add(
+                                            new Event.MetadataLogMoved(
+                                                    1, began.fromMs() + 90_000, 2, 2));
                             MenuButton chip = chip(window);
                             assertThat(Menus.itemsOf(chip).getFirst().getText())
                                     .isEqualTo("kitchen: 5 rebalances in 20 s");
@@ -92,8 +97,9 @@ final class TroubleChipTest {
                         window -> {
                             Exhibit loop = loop();
                             TimeTravel travel = window.travel();
-                            travel.add(new Event.MetadataLogMoved(1, 0, 1, 1));
-                            travel.add(new Event.MetadataLogMoved(1, loop.nowMs(), 2, 2));
+                            travel.recording().add(new Event.MetadataLogMoved(1, 0, 1, 1));
+                            travel.recording()
+                                    .add(new Event.MetadataLogMoved(1, loop.nowMs(), 2, 2));
                             RunIncidents incidents =
                                     new RunIncidents(
                                             travel,

@@ -12,11 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// The events for one reader, in their order. The reader drains it whenever it wants: the window
-/// once a frame, the recorder on its own thread.
+/// The events for one reader, in their order. The reader drains it whenever it wants.
 ///
-/// A subscription that is not drained is behind when it holds as many events as its capacity. Then,
-/// until it is drained:
+/// A subscription that is not drained is behind when it holds as many events as its capacity, or as
+/// [#keepInDetail] says. Then, until it is drained:
 ///
 /// 1. Requests and responses are dropped and counted ([#dropped]). A view that shows requests must
 ///    then say that it shows a sample.
@@ -42,7 +41,9 @@ public final class Subscription implements AutoCloseable {
     private Map<Object, Event> late = new LinkedHashMap<>();
 
     private final Map<Key, Object> appendRuns = new HashMap<>();
+    private int detailMax;
     private long dropped;
+    private boolean isBehind;
     private boolean lost;
     private boolean closed;
     private int waiting;
@@ -52,6 +53,7 @@ public final class Subscription implements AutoCloseable {
             throw new IllegalArgumentException("a subscription holds at least one event");
         }
         this.capacity = capacity;
+        this.detailMax = capacity;
         this.onClose = onClose;
     }
 
@@ -64,14 +66,25 @@ public final class Subscription implements AutoCloseable {
             int partition,
             int other) {}
 
+    /// Sets from how many waiting events on the subscription is behind. A slow reader lowers this
+    /// number to limit its delay.
+    ///
+    /// @param events from 1 to the capacity
+    public void keepInDetail(int events) {
+        synchronized (lock) {
+            detailMax = Math.clamp(events, 1, capacity);
+        }
+    }
+
     void offer(Event event) {
         synchronized (lock) {
             if (closed || lost) {
                 return;
             }
-            if (inTime.size() < capacity) {
+            if (inTime.size() < detailMax && !isBehind) {
                 inTime.add(event);
             } else {
+                isBehind = true;
                 offerLate(event);
             }
             if (waiting > 0) {
@@ -223,5 +236,6 @@ public final class Subscription implements AutoCloseable {
         inTime = new ArrayList<>();
         late = new LinkedHashMap<>();
         appendRuns.clear();
+        isBehind = false;
     }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// Pauses and resumes the cluster's clock to match the student's pace. While a lesson waits for the
 /// student, the cluster's time stands still. After an action of the student, time runs until the
@@ -37,7 +38,7 @@ final class LessonPacing implements Pacing {
 
     private static final long EFFECT_MS_MAX = 15_000;
 
-    /// The number of frames that the window needs to read the newest events.
+    /// The number of frames that the window needs to draw events that are folded.
     private static final int FRAMES_TO_READ = 3;
 
     private final DilatableClock clock;
@@ -69,6 +70,11 @@ final class LessonPacing implements Pacing {
     /// Completes when the picture shows everything up to [#pictureAtMs].
     private @Nullable CompletableFuture<Void> picture;
 
+    private Supplier<CompletableFuture<Void>> folds = () -> CompletableFuture.completedFuture(null);
+
+    /// Completes when the events before the awaited picture are folded; null until a frame asks.
+    private @Nullable CompletableFuture<Void> folded;
+
     private int framesToRead;
     private long pictureAtMs;
 
@@ -81,11 +87,17 @@ final class LessonPacing implements Pacing {
         this.flow = flow;
     }
 
+    /// @param folds says when all events so far are folded; called in [#frame]
+    synchronized void setFolds(Supplier<CompletableFuture<Void>> folds) {
+        this.folds = folds;
+    }
+
     @Override
     public void awaitPicture() throws InterruptedException {
         CompletableFuture<Void> shown = new CompletableFuture<>();
         synchronized (this) {
             picture = shown;
+            folded = null;
             framesToRead = FRAMES_TO_READ;
         }
         // Wait beyond the timeout during an episode. It ends by itself, unless the user has paused
@@ -182,7 +194,7 @@ final class LessonPacing implements Pacing {
         if (awaitsEpisode != hadEpisode) {
             pauseOrResume(true);
         }
-        if (awaitsEpisode) {
+        if (awaitsEpisode || (awaited != null && !isFolded())) {
             framesToRead = FRAMES_TO_READ;
         } else if (awaited != null) {
             if (framesToRead > 0 && --framesToRead == 0) {
@@ -196,6 +208,13 @@ final class LessonPacing implements Pacing {
         if (waits && !isPaused) {
             pauseOrResume(isQuiet(now));
         }
+    }
+
+    private boolean isFolded() {
+        if (folded == null) {
+            folded = folds.get();
+        }
+        return folded.isDone();
     }
 
     private void pauseOrResume(boolean isQuiet) {

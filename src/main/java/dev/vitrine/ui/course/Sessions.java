@@ -478,6 +478,8 @@ public final class Sessions {
                     }
                     LessonLayout shows = Objects.requireNonNull(lessonLayout);
                     new RightFollower(shows, current).follow(started.player().orElseThrow(), view);
+                    LessonPacing pacing = shows.begin(started);
+                    pacing.setFolds(view::folded);
                     LessonPlay begun =
                             new LessonPlay(
                                     lesson,
@@ -489,7 +491,7 @@ public final class Sessions {
                                         focus.follow(directive);
                                         shows.follow(directive);
                                     },
-                                    shows.begin(started));
+                                    pacing);
                     begun.setOnAchievement(achieved);
                     play = begun;
                     started.play(

@@ -235,6 +235,14 @@ public final class RunView implements AutoCloseable {
         return pulse.newest();
     }
 
+    /// Completes when the next frame will take all events so far, also those of a second cluster.
+    public CompletableFuture<Void> folded() {
+        RunView second = right();
+        return second == null
+                ? pulse.folded()
+                : CompletableFuture.allOf(pulse.folded(), second.folded());
+    }
+
     /// Updates the view once a frame from now on.
     public void start() {
         pulse.start();

@@ -2,7 +2,6 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.workload.ReceivedRecord;
-import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.picture.motion.episode.EpisodePlayer;
 import dev.vitrine.run.LiveRun;
@@ -197,15 +196,6 @@ public final class TimeTravel implements AutoCloseable {
     /// Whether the run comes from a file, so that there is no current state.
     public boolean isOver() {
         return run instanceof RecordedRun;
-    }
-
-    public void add(Event event) {
-        branches.running().recording().add(event);
-    }
-
-    /// As [Recording#inOrder].
-    void inOrder(boolean now) {
-        branches.running().recording().inOrder(now);
     }
 
     public Recording recording() {

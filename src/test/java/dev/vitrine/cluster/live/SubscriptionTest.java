@@ -50,6 +50,20 @@ class SubscriptionTest {
     }
 
     @Test
+    void aLowerDetailDropsEarlierAndAHigherOneKeepsTheOrder() {
+        Subscription subscription = hub.open(100);
+        subscription.keepInDetail(1);
+        List.of(received(0), received(1), highWatermark(1)).forEach(hub::publish);
+        subscription.keepInDetail(100);
+        hub.publish(highWatermark(2));
+        assertThat(drained(subscription)).containsExactly(received(0), highWatermark(2));
+
+        List.of(received(2), received(3)).forEach(hub::publish);
+        assertThat(drained(subscription)).containsExactly(received(2), received(3));
+        assertThat(subscription.dropped()).isEqualTo(1);
+    }
+
+    @Test
     void whenBehindThePositionsSupersedeAndTheWireIsCounted() {
         Subscription subscription = hub.open(1);
         Event first = received(0);
