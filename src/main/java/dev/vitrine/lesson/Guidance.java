@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 ///   null for none
 /// @param running whether the cluster continues while the step waits for the student
 /// @param varies whether the stage after the step differs from run to run
+/// @param pace of the failovers and rebalances in the step
 /// @param explains the terms that the step explains
 /// @param repeat the id of the lesson that teaches the answer to the step's question; empty for
 ///   none
@@ -32,6 +33,7 @@ public record Guidance(
         @Nullable ParsedExpression turnUntil,
         boolean running,
         boolean varies,
+        Pace pace,
         List<GlossaryTerm> explains,
         String repeat,
         String notes,
@@ -53,6 +55,7 @@ public record Guidance(
                 null,
                 running,
                 false,
+                Pace.USUAL,
                 List.<GlossaryTerm>copyOf(introduces),
                 "",
                 "",
@@ -69,6 +72,7 @@ public record Guidance(
                 turnUntil,
                 running,
                 varies,
+                pace,
                 explains,
                 repeat,
                 change.apply(notes),

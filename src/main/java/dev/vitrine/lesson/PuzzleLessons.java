@@ -231,6 +231,7 @@ public record PuzzleLessons(Lesson lesson) {
                         null,
                         false,
                         true,
+                        Pace.USUAL,
                         List.of(),
                         "",
                         "",

@@ -13,6 +13,7 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.clients.StaleBadge;
 import dev.vitrine.picture.frames.parts.Countdowns;
 import dev.vitrine.picture.logs.Truncation;
+import dev.vitrine.picture.playback.VisibleState;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.Palette;
@@ -22,7 +23,6 @@ import dev.vitrine.support.text.Texts;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -54,70 +54,7 @@ record DrawingKey(
     static final long MATRIX_REUSE_MS = 100;
 
     static DrawingKey of(DrawingInput input, @Nullable ZoomLevel chosen) {
-        return of(input, chosen, parts(input.snapshot()), input.snapshot().messages());
-    }
-
-    private static List<Object> parts(Snapshot now) {
-        return List.of(
-                now.nodes(),
-                now.controller(),
-                now.topics(),
-                now.clients(),
-                now.clientMetadata(),
-                now.groups(),
-                now.transactions(),
-                now.traffic(),
-                now.diagnostics().obstacles(),
-                now.rights(),
-                now.diagnostics().topicCreation(),
-                now.diagnostics().tables(),
-                now.sampled());
-    }
-
-    /// The parts of the snapshot, without the values that change with each heartbeat, fetch and
-    /// commit: request counts, the lag history, and the logs of internal topics.
-    static List<Object> news(Snapshot now) {
-        List<Object> news = new ArrayList<>();
-        news.add(parts(now.with(List.of(), List.of(), List.of())));
-        for (TopicView topic : now.topics()) {
-            news.add(
-                    topic.internal()
-                            ? topic.partitions().stream()
-                                    .map(each -> List.of(each.leader(), each.isr()))
-                                    .toList()
-                            : topic);
-        }
-        for (ClientView client : now.clients()) {
-            news.add(
-                    Arrays.asList(
-                            client.name(),
-                            client.settings(),
-                            client.goneAtMs(),
-                            client.produced(),
-                            client.consumed(),
-                            client.readReplicas(),
-                            client.requests().keySet(),
-                            client.errors(),
-                            client.delivery(),
-                            client.run(),
-                            client.outside()));
-            for (Snapshot.Link link : client.links()) {
-                news.add(List.of(link.node(), link.connections(), link.produced(), link.fetched()));
-            }
-        }
-        for (GroupView group : now.groups()) {
-            news.add(
-                    List.of(
-                            group.name(),
-                            group.coordinator(),
-                            group.state(),
-                            group.generation(),
-                            group.members(),
-                            group.lags(),
-                            group.past(),
-                            group.shares()));
-        }
-        return news;
+        return of(input, chosen, VisibleState.parts(input.snapshot()), input.snapshot().messages());
     }
 
     /// A key with only the values that a matrix shows: nodes, clients, groups and the state of the

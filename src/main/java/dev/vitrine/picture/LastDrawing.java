@@ -1,8 +1,10 @@
 package dev.vitrine.picture;
 
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.picture.motion.timing.FreePlayPace;
 import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.picture.playback.VisibleState;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.DrawingInput;
 
@@ -11,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 
 /// Remembers the inputs of the stage's last layout, and decides how long that layout can be reused.
-/// Drawing only the moving shapes is much cheaper than a new layout.
+/// Drawing only the moving shapes is much cheaper than a new layout. A state with news always gets
+/// a new layout.
 final class LastDrawing {
     /// The minimum interval between layouts while requests move, in the pulse's time.
     private static final long LAYOUT_INTERVAL_MS = 40;
@@ -23,9 +26,6 @@ final class LastDrawing {
     /// change in each frame, and the brokers need the CPU.
     private static final long LOADED_LAYOUT_INTERVAL_MS = 250;
 
-    /// The interval between layouts while no record arrives and no node changes.
-    private static final long BETWEEN_ARRIVALS_MS = 250;
-
     /// The maximum interval between layouts while the cluster's time stands still. The ledger can
     /// change without an event.
     private static final long STANDING_MS_MAX = 2_000;
@@ -35,6 +35,10 @@ final class LastDrawing {
     private List<RecordFlow.Transfer> transfers = List.of();
     private List<NodeView> nodes = List.of();
     private List<Object> news = List.of();
+
+    /// The newest snapshot that is known to have these news.
+    private Snapshot withoutNews = Snapshot.EMPTY;
+
     private long atMs;
     private long freshMs;
     private long atFrameMs;
@@ -70,7 +74,8 @@ final class LastDrawing {
         glance = level == ZoomLevel.MATRIX ? DrawingKey.ofMatrix(input, key.chosen()) : null;
         transfers = drawnWays;
         nodes = input.snapshot().nodes();
-        news = DrawingKey.news(input.snapshot());
+        news = VisibleState.news(input.snapshot());
+        withoutNews = input.snapshot();
         atMs = input.nowMs();
         freshMs = DrawingKey.freshMs(input);
     }
@@ -94,7 +99,11 @@ final class LastDrawing {
             boolean isLesson,
             List<RecordFlow.Transfer> waysNow) {
         long age = input.frameMs() - atFrameMs;
-        if (input.isStill() || age < 0 || seen == null || !now.hasSameViewAs(seen)) {
+        if (input.isStill()
+                || age < 0
+                || seen == null
+                || !now.hasSameViewAs(seen)
+                || hasNews(input)) {
             return false;
         }
         if (age < LAYOUT_INTERVAL_MS || (!isLesson && isRecent(input))) {
@@ -105,8 +114,7 @@ final class LastDrawing {
             return false;
         }
         if (!hasPartsOf(now)) {
-            return (age < BETWEEN_ARRIVALS_MS && (isLesson || !transfers.isEmpty()))
-                    || (!hasNews(input) && age < DrawingKey.textsFreshMs(input));
+            return age < DrawingKey.textsFreshMs(input);
         }
         // The longer nothing has changed, the longer the next layout can wait.
         return standsStill(now, input)
@@ -127,18 +135,17 @@ final class LastDrawing {
         return isRecent(input) || (!input.isStill() && !transfers.isEmpty());
     }
 
-    /// Whether a new layout must follow, also if no further snapshot comes.
-    boolean isBehind(DrawingKey now, DrawingInput input, boolean isLesson) {
-        return !hasPartsOf(now) && (!isLesson || hasNews(input));
-    }
-
     /// Whether the state has changed in a way that the last layout does not show.
-    boolean hasNews(DrawingInput input) {
-        return !news.equals(DrawingKey.news(input.snapshot()));
+    @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
+    private boolean hasNews(DrawingInput input) {
+        if (input.snapshot() != withoutNews && news.equals(VisibleState.news(input.snapshot()))) {
+            withoutNews = input.snapshot();
+        }
+        return input.snapshot() != withoutNews;
     }
 
     /// Whether the last layout shows the same state as the key, apart from requests.
-    private boolean hasPartsOf(DrawingKey now) {
+    boolean hasPartsOf(DrawingKey now) {
         return seen != null && now.parts().equals(seen.parts());
     }
 

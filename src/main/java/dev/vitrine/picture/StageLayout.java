@@ -5,7 +5,6 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.model.projection.snapshot.ClusterCounts;
-import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.CardFit;
@@ -29,9 +28,8 @@ import dev.vitrine.picture.frames.parts.StageButton;
 import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.motion.StageMotion;
 import dev.vitrine.picture.motion.records.RecordDots;
-import dev.vitrine.picture.motion.timing.FreePlayPace;
-import dev.vitrine.picture.motion.timing.RecordFlow;
 import dev.vitrine.picture.motion.timing.RecordFlow.Transfer;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.ReceivedRecords;
@@ -83,8 +81,6 @@ public final class StageLayout implements DrawingSource {
     /// it.
     private static final double WHOLE_ROWS_FROM = 620;
 
-    private final RecordFlow flow = new RecordFlow();
-    private final FreePlayPace pace = new FreePlayPace();
     private final StageMotion motion = new StageMotion();
     private final LastDrawing last = new LastDrawing();
     private StageOptions options = StageOptions.EXPLORE;
@@ -109,10 +105,13 @@ public final class StageLayout implements DrawingSource {
     /// The subject under the pointer or with the keyboard focus; null for none.
     private @Nullable Subject pointedAt;
 
-    /// The phase of the episode that is played; null for none.
-    private @Nullable ShownPhase phase;
+    /// Has the phase and the records that travel.
+    private Frame frame = Frame.EMPTY;
 
-    private Snapshot drawnSnapshot = Snapshot.EMPTY;
+    /// The transfers of the frame that this stage has a route for.
+    private List<Transfer> transfers = List.of();
+
+    private boolean showsCommits;
     private @Nullable ZoomLevel chosen;
 
     private @Nullable Predicate<DrawnElement> onPress;
@@ -139,11 +138,6 @@ public final class StageLayout implements DrawingSource {
 
     /// See [ViewState#keptHues]. Only the stage of a lesson fills this map.
     private Map<String, List<Integer>> hues = new LinkedHashMap<>();
-
-    /// Whether two states differ in more than heartbeats, fetches and the time.
-    public static boolean differ(Snapshot one, Snapshot other) {
-        return !DrawingKey.news(one).equals(DrawingKey.news(other));
-    }
 
     @Override
     public String id() {
@@ -209,11 +203,6 @@ public final class StageLayout implements DrawingSource {
                 || (isExplored() && element.subject() != null);
     }
 
-    /// The record flow, which delays the picture so that each effect follows its cause.
-    public RecordFlow flow() {
-        return flow;
-    }
-
     public StageOptions options() {
         return options;
     }
@@ -240,25 +229,23 @@ public final class StageLayout implements DrawingSource {
         last.forget();
     }
 
-    /// Sets the episode phase to show. A broker's failure is shown at once, without waiting for
-    /// transfers on their way to that broker.
+    /// Takes the phase and the travelling records of a frame. Its state comes with the input of
+    /// [#draw].
     ///
-    /// @param next null between two episodes
     /// @return whether the caller must redraw the stage
-    public boolean setPhase(@Nullable ShownPhase next) {
-        ShownPhase before = phase;
-        phase = next;
-        flow.setSlowMotion(ShownPhase.slowdown(next));
-        motion.setSlowdown(ShownPhase.slowdown(next));
-        if ((next == null || before == null)
-                ? !Objects.equals(next, before)
-                : !next.isLaidOutAs(before)) {
+    public boolean show(Frame next) {
+        Frame before = frame;
+        List<Transfer> waysBefore = transfers;
+        frame = next;
+        transfers =
+                next.transfers().stream()
+                        .filter(each -> showsCommits || !each.kind().isOfGroup())
+                        .toList();
+        motion.setSlowdown(ShownPhase.slowdown(next.phase()));
+        if (!ShownPhase.areLaidOutAlike(next.phase(), before.phase())) {
             last.forget();
-            if (next != null && next.step() == Episode.Step.BROKER_DIES) {
-                flow.catchUpWhenDown(next.episode().broker());
-            }
         }
-        return !Objects.equals(next, before);
+        return !Objects.equals(next.phase(), before.phase()) || !transfers.equals(waysBefore);
     }
 
     /// Copies the options, needs and display flags of the stage beside this one.
@@ -292,16 +279,6 @@ public final class StageLayout implements DrawingSource {
                                 topic.partitions().stream()
                                         .map(each -> scene.hue(each.id()))
                                         .toList()));
-    }
-
-    /// The state in the newest drawing. It may be behind the cluster.
-    public Snapshot drawnSnapshot() {
-        return drawnSnapshot;
-    }
-
-    @Override
-    public Snapshot drawnOf(Snapshot newest) {
-        return drawnSnapshot;
     }
 
     /// @param isFrozen whether the pulse's time stands still. An animation would never end then, so
@@ -431,30 +408,25 @@ public final class StageLayout implements DrawingSource {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     public Drawing draw(DrawingInput input, TextMeasure measure) {
         frameMs = input.frameMs();
-        // The stage fetches no records of a watched cluster, and has not seen them travel.
-        boolean isWatched = input.snapshot().isWatched();
-        contents = isWatched ? RecordContents.NONE : ownContents;
+        // The stage fetches no records of a watched cluster.
+        contents = input.snapshot().isWatched() ? RecordContents.NONE : ownContents;
         if (pulsingEndMs.isEmpty() && !input.isStill()) {
             pulsingEndMs = OptionalLong.of(Pulsing.endMs(frameMs));
             last.forget();
         }
-        if (isWatched || (!options.isLesson() && !pace.animatesRecords(input))) {
-            flow.reset();
-            return drawNow(input, measure);
-        } else if (input.isStill()) {
-            return drawNow(input, measure);
-        }
-        Snapshot delayed = flow.at(input.snapshot(), contents::readsSince, frameMs);
-        if (StreamsPicture.wanted(options, input.snapshot()).isPresent()) {
+        Snapshot undelayed =
+                input.snapshot() == frame.snapshot() ? frame.moment().snapshot() : input.snapshot();
+        if (StreamsPicture.wanted(options, undelayed).isPresent()) {
             // No records travel there, so logs and counts change together.
-            return drawNow(input, measure);
+            return drawNow(input.with(undelayed), measure);
         }
         if (shown == ZoomLevel.RECORDS || needs != null) {
-            RecordDots.requestContents(contents, input.snapshot(), flow.transfers());
+            RecordDots.requestContents(contents, undelayed, transfers);
         }
-        return drawNow(input.with(delayed), measure);
+        return drawNow(input, measure);
     }
 
     private Drawing drawNow(DrawingInput input, TextMeasure measure) {
@@ -467,44 +439,38 @@ public final class StageLayout implements DrawingSource {
         StageDrawing lately = staticDrawing;
         boolean isStillSo = last.isDrawingValid(now, input);
         isBehind = contents.version() != drawnContents;
-        if (isStillSo || !last.hasNews(input)) {
-            // The last layout shows this state, too.
-            drawnSnapshot = input.snapshot();
-        }
         if (isStillSo
                 && isAtRest
-                && flow.transfers().isEmpty()
+                && transfers.isEmpty()
                 && !isPulsing()
                 && !motion.isMoving()
-                && phase == null) {
+                && frame.phase() == null) {
             return drawn;
         }
         if (lately != null
-                && (isStillSo
-                        || last.canReuseLayout(now, input, options.isLesson(), flow.transfers()))) {
-            isBehind |= !isStillSo && last.isBehind(now, input, options.isLesson());
+                && (isStillSo || last.canReuseLayout(now, input, options.isLesson(), transfers))) {
+            isBehind |= !isStillSo && !options.isLesson() && !last.hasPartsOf(now);
             if (!isAtRest || moves(input)) {
-                drawn = motion.show(lately, input).at(input, travelling(), phase, measure);
+                drawn = motion.show(lately, input).at(input, travelling(), frame.phase(), measure);
             }
             isAtRest = !moves(input);
             return drawn;
         }
         isBehind = false;
 
-        drawnSnapshot = input.snapshot();
         drawnContents = contents.version();
         drawn = drawn(input, measure);
         isAtRest = !moves(input);
         isWaiting = contents.sendRequests();
-        last.remember(now, input, shown, flow.transfers());
+        last.remember(now, input, shown, transfers);
         return drawn;
     }
 
     private boolean moves(DrawingInput input) {
         return motion.isMoving()
-                || phase != null
+                || frame.phase() != null
                 || isPulsing()
-                || !flow.transfers().isEmpty()
+                || !transfers.isEmpty()
                 || !input.snapshot().traffic().waiting().isEmpty()
                 || !input.snapshot().traffic().swallowed().isEmpty();
     }
@@ -536,16 +502,15 @@ public final class StageLayout implements DrawingSource {
             noteHues(scene);
         }
         StageDrawing there = arranged(scene, input, measure);
-        flow.showGroupRequests(
-                scene.showsCoordinators() && there.arrangement() instanceof GridStage);
+        showsCommits = scene.showsCoordinators() && there.arrangement() instanceof GridStage;
         shown = there.arrangement().level();
         staticDrawing = there;
         motion.take(there, input);
-        return motion.show(there, input).at(input, travelling(), phase, measure);
+        return motion.show(there, input).at(input, travelling(), frame.phase(), measure);
     }
 
     private List<Transfer> travelling() {
-        return motion.movesLanes() ? List.of() : flow.transfers();
+        return motion.movesLanes() ? List.of() : transfers;
     }
 
     /// The chart that replaces the brokers, if the step asks for one: a stream program, or groups
@@ -574,8 +539,9 @@ public final class StageLayout implements DrawingSource {
                         List.of(),
                         scroll.logs(),
                         hues,
-                        new ViewState.Attention(showsAllDetails, selection, pointedAt, phase));
-        return new StageScene(snapshot, nowMs, options, needs, viewState, flow.transfers());
+                        new ViewState.Attention(
+                                showsAllDetails, selection, pointedAt, frame.phase()));
+        return new StageScene(snapshot, nowMs, options, needs, viewState, transfers);
     }
 
     private StageDrawing arranged(StageScene scene, DrawingInput input, TextMeasure measure) {
@@ -662,12 +628,7 @@ public final class StageLayout implements DrawingSource {
 
     @Override
     public boolean isMoving() {
-        return motion.isMoving()
-                || isPulsing()
-                || isWaiting
-                || isBehind
-                || flow.isMoving(frameMs)
-                || !flow.transfers().isEmpty();
+        return motion.isMoving() || isPulsing() || isWaiting || isBehind || !transfers.isEmpty();
     }
 
     /// Whether the newest drawing has buttons of the student's turn below the brokers.

@@ -106,7 +106,7 @@ record KeyActions(
 
     @Override
     public void travel(long ms) {
-        travel.goBy(ms);
+        travel.playback().goBy(ms);
     }
 
     @Override
@@ -127,6 +127,11 @@ record KeyActions(
     @Override
     public void undo() {
         current.undo();
+    }
+
+    @Override
+    public boolean goToPhase(int step) {
+        return step > 0 ? travel.playback().next() : travel.playback().previous();
     }
 
     @Override

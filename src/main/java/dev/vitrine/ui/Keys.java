@@ -13,6 +13,7 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBoxBase;
 import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.Slider;
 import javafx.scene.control.Spinner;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
@@ -80,6 +81,11 @@ final class Keys {
 
         /// Replays the latest news slowly.
         void showAgain();
+
+        /// Goes to the next phase of an episode, or with -1 to the previous one.
+        ///
+        /// @return false between two episodes
+        boolean goToPhase(int step);
 
         /// Removes the selected broker or group, or stops the selected client.
         void remove();
@@ -286,6 +292,8 @@ final class Keys {
                 boolean presses = isPressed(owner) && !"main-button".equals(owner.getId());
                 yield !types && !presses && runAsHandled(lesson::goOnInLesson);
             }
+            case RIGHT, PAGE_DOWN -> !takesArrows(owner) && run.goToPhase(1);
+            case LEFT, PAGE_UP -> !takesArrows(owner) && run.goToPhase(-1);
             case BACK_SPACE -> !isTyping(owner) && runAsHandled(lesson::goBackInLesson);
             case R -> !isTyping(owner) && runAsHandled(lesson::showStepAgain);
             case F1 -> runAsHandled(window::toggleSheet);
@@ -352,6 +360,8 @@ final class Keys {
             case C -> runAsHandled(window::copyAddress);
             case P -> runAsHandled(window::toggleProjector);
             case T -> runAsHandled(window::toggleTheme);
+            case RIGHT, PAGE_DOWN -> !takesArrows(scene.getFocusOwner()) && run.goToPhase(1);
+            case LEFT, PAGE_UP -> !takesArrows(scene.getFocusOwner()) && run.goToPhase(-1);
             case DOWN -> arrow(1);
             case UP -> arrow(-1);
             default -> isDigit(event) && choose(digit(event));
@@ -378,6 +388,10 @@ final class Keys {
 
     private boolean arrow(int step) {
         return !hasOwnArrows() && runAsHandled(() -> run.selectNextBroker(step));
+    }
+
+    private static boolean takesArrows(@Nullable Node owner) {
+        return isTyping(owner) || isIn(owner, Slider.class);
     }
 
     /// Drawings and lists use the arrow keys themselves.

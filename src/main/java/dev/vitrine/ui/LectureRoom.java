@@ -22,6 +22,9 @@ record LectureRoom(
         implements Lecture.Room {
     @Override
     public void goOn() {
+        if (layout.goToPhase(1)) {
+            return;
+        }
         boolean isChallenge = model.challenge().challenge() != null;
         if (model.phaseProperty().get() == Phase.FINISHED
                 && !isChallenge
@@ -35,7 +38,9 @@ record LectureRoom(
 
     @Override
     public void goBack() {
-        lessons.goBack();
+        if (!layout.goToPhase(-1)) {
+            lessons.goBack();
+        }
     }
 
     @Override

@@ -52,7 +52,7 @@ record LessonKeyActions(
     @Override
     public boolean goOnInLesson() {
         if (layout.isShown()) {
-            layout.view().press();
+            layout.goOn();
             return true;
         }
         boolean waits = model.promptProperty().get() != Prompt.NONE;

@@ -6,35 +6,31 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.model.projection.cause.CauseChain;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
-import dev.vitrine.model.projection.finding.FindingsFeed;
 import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.News;
-import dev.vitrine.model.projection.news.NewsFeed;
-import dev.vitrine.model.projection.news.PhaseText;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
-import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
+import dev.vitrine.picture.playback.Frame;
+import dev.vitrine.picture.playback.Playback;
+import dev.vitrine.picture.playback.Sentence;
+import dev.vitrine.picture.scene.ShownPhase;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.action.OfferActions;
 import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.course.MyClusters;
-import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.LinkedText;
 import dev.vitrine.ui.glossary.SentencePhrases;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.NewsLessons;
 import dev.vitrine.ui.model.ReferenceModel;
-import dev.vitrine.ui.model.StartingPoint;
 import dev.vitrine.ui.offer.Remedy;
 import dev.vitrine.ui.panel.NewsBar;
 import dev.vitrine.ui.panel.PhaseRow;
 import dev.vitrine.ui.run.RunView;
-import dev.vitrine.ui.run.TimeTravel;
 
 import javafx.scene.Node;
 import javafx.scene.layout.Region;
@@ -43,12 +39,11 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Fills the bar below the stage from the shown moment, and implements the bar's actions. On the
+/// Fills the bar below the stage from the shown frame, and implements the bar's actions. On the
 /// JavaFX thread.
 final class NewsActions implements NewsBar.Actions {
     /// A replay leaves out causes that are older than this.
@@ -57,14 +52,8 @@ final class NewsActions implements NewsBar.Actions {
     /// How often the colours of the sentence are compared with the stage.
     private static final long COLOURS_MS = 500;
 
-    /// The minimum width of the bar at which all phases have labels. In a narrower bar, only the
-    /// current phase has one.
-    private static final double ALL_LABELS_FROM = 1_000;
-
-    private final NewsFeed feed = new NewsFeed();
-    private final FindingsFeed findings = new FindingsFeed();
     private final RunView view;
-    private final Sessions sessions;
+
     private final Lessons lessons;
     private final LessonList list;
     private final ViewTabs tabs;
@@ -73,14 +62,10 @@ final class NewsActions implements NewsBar.Actions {
     private final ReferenceModel phrases = new ReferenceModel();
     private String sentence = "";
     private long colouredAtMs;
-    private final EpisodePlayer episodes;
+    private final Playback playback;
     private final PhaseRow phases;
     private final NewsBar bar;
-    private final SentenceTimer timer = new SentenceTimer();
-
-    /// The text of a phase while it is in the bar; otherwise null.
-    private @Nullable PhaseText phaseText;
-
+    private Sentence said = Sentence.NONE;
     private final Region pastFrame = new Region();
     private @Nullable Headline headline;
     private @Nullable GlossaryPanel glossary;
@@ -89,7 +74,6 @@ final class NewsActions implements NewsBar.Actions {
 
     NewsActions(
             RunView view,
-            Sessions sessions,
             Lessons lessons,
             LessonList list,
             ViewTabs tabs,
@@ -98,12 +82,12 @@ final class NewsActions implements NewsBar.Actions {
         this.offers = offers;
         this.clusters = clusters;
         this.view = view;
-        this.sessions = sessions;
+
         this.lessons = lessons;
         this.list = list;
         this.tabs = tabs;
-        episodes = view.travel().episodes();
-        phases = new PhaseRow("phases", episodes);
+        playback = view.playback();
+        phases = new PhaseRow("phases", playback, this::why);
         bar = new NewsBar(this, phases);
         pastFrame.setId("past-frame");
         pastFrame.getStyleClass().add("v-past-frame");
@@ -125,147 +109,63 @@ final class NewsActions implements NewsBar.Actions {
         return pastFrame;
     }
 
-    /// @param frameMs the pulse's time
-    void frame(long frameMs) {
-        phases.update(true, bar.getWidth() < ALL_LABELS_FROM);
-        if (timer.frame(frameMs) || !Objects.equals(phaseText, episodes.text().orElse(null))) {
+    /// Call it for each frame.
+    @SuppressWarnings("ReferenceEquality") // An unchanged sentence is the same object.
+    void follow(Frame frame) {
+        phases.show(frame.phases());
+        if (frame.sentence() != said) {
             show();
         }
     }
 
-    /// Whether the sentence has been shown long enough to be read.
-    boolean isRead() {
-        return timer.isRead();
-    }
-
     void show() {
-        boolean followsPhase = phaseText != null;
-        phaseText = episodes.text().orElse(null);
-        pastFrame.setVisible(!time().isEmpty() && !view.travel().isOver());
-        if (phaseText == null) {
-            showHeadline(followsPhase);
-        } else {
-            show(phaseText);
-        }
-        followColours(view.model().moment().atMs());
-    }
-
-    private void show(PhaseText text) {
-        var _ = timer.offer(text.text().template(), true);
-        headline = null;
-        remedy = null;
-        remedyOf = null;
-        bar.showOthers(0);
-        bar.show(
-                new NewsBar.State(
-                        time(), say(text.text()), say(text.moreWithAside()), false, true, "", ""));
-    }
-
-    private void showHeadline(boolean followsPhase) {
-        Snapshot snapshot = view.model().moment();
-        List<News> all = feed.of(snapshot);
-        Findings found = findings.of(snapshot);
-        Headline now = Headline.of(snapshot, all, found).orElse(null);
-        StartingPoint start =
-                sessions.untouchedStart()
-                        .filter(each -> isAsAtStart(each, snapshot, all, now))
-                        .orElse(null);
-        // The introductory sentences of a cluster are only placeholders, and have no minimum
-        // display time.
-        boolean isChosen =
-                view.travel().pastMs().isPresent() && !view.travel().player().isPlaying();
-        if (!timer.offer(
-                start != null || now == null ? "" : now.text().template(),
-                followsPhase || isChosen || now == null || episodes.isAnswering())) {
-            return;
-        }
-        headline = start == null ? now : null;
-        Finding said = headline == null ? null : headline.finding();
-        bar.showOthers(
-                found.all().stream()
-                        .filter(each ->
-                                each.kind().level() != Finding.Level.DETAIL
-                                        && start == null
-                                        && !each.equals(said))
-                        .count());
+        said = playback.frame().sentence();
+        headline = said.headline();
+        phases.offerWhy(said.kind() == Sentence.Kind.PHASE);
         String time = time();
+        pastFrame.setVisible(!time.isEmpty() && !view.travel().isOver());
+        Findings found = said.findings();
+        Finding stated = headline == null ? null : headline.finding();
+        bar.showOthers(
+                found == null
+                        ? 0
+                        : found.all().stream()
+                                .filter(each ->
+                                        each.kind().level() != Finding.Level.DETAIL
+                                                && !each.equals(stated))
+                                .count());
         // Offer no remedy in a puzzle, where the student wants the trouble.
-        if (headline == null || !time.isEmpty() || lessons.puzzle().isShown()) {
+        if (headline == null || found == null || !time.isEmpty() || lessons.puzzle().isShown()) {
             remedy = null;
             remedyOf = null;
         } else if (!List.of(found, headline.text(), Texts.locale()).equals(remedyOf)) {
             remedyOf = List.of(found, headline.text(), Texts.locale());
             remedy = Remedy.of(headline, found, offers.offers()).orElse(null);
         }
-        String action = remedy == null ? "" : remedy.offer().text();
-
-        if (start != null) {
-            bar.show(
-                    new NewsBar.State(
-                            time,
-                            start.about(),
-                            start.hint(),
-                            false,
-                            false,
-                            "",
-                            clusters.others().isEmpty() ? "" : say("Continue my cluster")));
-        } else if (now == null) {
-            bar.show(
-                    new NewsBar.State(
-                            time,
-                            snapshot.isWatched()
-                                    ? say(Headline.ofWatched(snapshot))
-                                    : say(
-                                            all.isEmpty()
-                                                    ? "No failover and no rebalance so far."
-                                                    : "No problem is known."),
-                            "",
-                            false,
-                            false,
-                            "",
-                            action));
-        } else {
-            String text =
-                    view.showsSidesProperty().get()
-                            ? say("Left cluster: %s", say(now.text()))
-                            : say(now.text());
-            bar.show(
-                    new NewsBar.State(
-                            time,
-                            text,
-                            say(now.more()),
-                            canReplay(now),
-                            true,
-                            lesson().map(Catalogue.Entry::title).orElse(""),
-                            action));
-        }
+        bar.show(
+                new NewsBar.State(
+                        time,
+                        said.text(),
+                        said.more(),
+                        headline != null && canReplay(headline),
+                        headline != null,
+                        lesson().map(Catalogue.Entry::title).orElse(""),
+                        action()));
+        followColours(view.model().moment().atMs());
     }
 
-    /// Whether the cluster is still as its starting point created it. The first rebalances belong
-    /// to the start.
-    private static boolean isAsAtStart(
-            StartingPoint start, Snapshot snapshot, List<News> all, @Nullable Headline now) {
-        if (start == StartingPoint.EMPTY) {
-            return now == null && snapshot.partitionsOfUsers().isEmpty();
+    private String action() {
+        if (said.kind() == Sentence.Kind.INTRODUCTION && !clusters.others().isEmpty()) {
+            return say("Continue my cluster");
         }
-        Finding finding = now == null ? null : now.finding();
-        return (finding == null || !finding.isStanding())
-                && snapshot.clients().stream().allMatch(Snapshot.ClientView::inApp)
-                && all.stream().allMatch(each -> each.kind() == News.Kind.REBALANCE);
+        return remedy == null ? "" : remedy.offer().text();
     }
 
     private String time() {
-        TimeTravel travel = view.travel();
-        if (episodes.isReplay()) {
+        if (playback.isReplay()) {
             return say("Slow replay");
         }
-        if (travel.pastMs().isEmpty()) {
-            return "";
-        }
-        return say(
-                travel.player().isReplaying()
-                        ? "Slow replay"
-                        : travel.isOver() ? "Recording" : "The past");
+        return playback.isPast() ? say(view.travel().isOver() ? "Recording" : "The past") : "";
     }
 
     /// Whether the recording contains the headline's news. A recording stops when it is full.
@@ -322,29 +222,30 @@ final class NewsActions implements NewsBar.Actions {
     public void showAgain() {
         News news = headline != null && canReplay(headline) ? headline.news() : null;
         long episode =
-                episodes.phase()
-                        .map(each -> each.episode().id())
+                phase().map(each -> each.episode().id())
                         .orElse(news == null ? -1 : news.episode().orElse(-1));
         if (episode >= 0) {
-            episodes.replay(episode, 0);
+            playback.replay(episode, 0);
         } else if (news != null) {
             ClusterChange first = news.changes().getFirst();
-            view.travel()
-                    .player()
-                    .replay(
-                            CauseChain.of(view.model().snapshot().diagnostics().changes(), first)
-                                    .links()
-                                    .stream()
-                                    .map(ClusterChange::atMs)
-                                    .filter(ms -> first.atMs() - ms <= CAUSES_MS_MAX)
-                                    .collect(Collectors.toCollection(TreeSet::new)));
+            playback.replay(
+                    CauseChain.of(view.model().snapshot().diagnostics().changes(), first)
+                            .links()
+                            .stream()
+                            .map(ClusterChange::atMs)
+                            .filter(ms -> first.atMs() - ms <= CAUSES_MS_MAX)
+                            .collect(Collectors.toCollection(TreeSet::new)));
         }
+    }
+
+    private Optional<ShownPhase> phase() {
+        return Optional.ofNullable(playback.frame().phase());
     }
 
     @Override
     public void why() {
         if (headline == null) {
-            episodes.phase().ifPresent(each -> ask(each.episode().subjects().getFirst()));
+            phase().ifPresent(each -> ask(each.episode().subjects().getFirst()));
             return;
         }
         if (headline.finding() != null) {

@@ -1,7 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.picture.motion.episode.LatePicture;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.panel.BusyNotice;
@@ -10,6 +10,7 @@ import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunIncidents;
 import dev.vitrine.ui.run.RunView;
+import dev.vitrine.ui.run.SecondCluster;
 import dev.vitrine.ui.run.Session;
 
 /// Listens to the shown run, and updates the bars, the panels and the lesson view. On the JavaFX
@@ -31,45 +32,37 @@ record RunFollower(
         implements RunView.Listener {
     @Override
     public void onFrame(long frameMs) {
+        Frame frame = view.playback().frame();
         Session running = current.session();
         busy.setVisible(running != null && running.cluster().isLagging());
         if (view.isShown()) {
             tabs.drawer().view().frame(frameMs);
-            news.frame(frameMs);
+            news.follow(frame);
         }
         tabs.console().frame(frameMs);
-        lesson.frame(frameMs);
+        lesson.frame(frame);
         unsaved.update();
     }
 
     @Override
     public void onSnapshot(Snapshot snapshot, long nowMs) {
         current.observe(snapshot);
+        Session running = current.session();
+        SecondCluster right = view.right();
+        if (running != null && right != null) {
+            running.observeRight(right.now());
+        }
         if (view.isShown()) {
             showPanels();
             records.follow(snapshot);
         }
-        LatePicture.Moment late = view.travel().episodes().shown();
-        lesson.show(late.snapshot(), late.nowMs());
+        lesson.show(view.playback().frame());
         onTick();
-    }
-
-    @Override
-    public void onMoment() {
-        if (view.isShown()) {
-            showPanels();
-            showBars();
-        }
     }
 
     private void showPanels() {
         tabs.drawer().show(view.model().moment(), view.model().momentMs());
         metrics.show(view.model().moment(), view.model().momentMs());
-    }
-
-    private void showBars() {
-        topBar.showScore(view.score());
-        news.show();
     }
 
     @Override
@@ -78,7 +71,8 @@ record RunFollower(
         sessions.observe();
         if (view.isShown()) {
             timeBar.show(view.time(incidents.marks(), incidents.news()));
-            showBars();
+            topBar.showScore(view.score());
+            news.show();
         }
     }
 

@@ -3,8 +3,8 @@ package dev.vitrine.ui;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.live.OperatingSystem;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
-import dev.vitrine.picture.motion.episode.EpisodePlayer.SlowMotion;
+import dev.vitrine.picture.playback.Playback;
+import dev.vitrine.picture.playback.SlowMotion;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -44,7 +44,7 @@ record ViewMenu(
         Supplier<Optional<DrawingView>> shownStage,
         Notifications notifications,
         WindowPreferences preferences,
-        EpisodePlayer episodes) {
+        Playback playback) {
     /// @param glossary of the layout that has the button
     void fill(MenuButton button, GlossaryPanel glossary) {
         fill(button, glossary, List::of);
@@ -128,7 +128,7 @@ record ViewMenu(
                         },
                 chosen -> {
                     preferences.slowMotion(chosen);
-                    episodes.setSlowMotion(chosen);
+                    playback.setSlowMotion(chosen);
                 });
         items.add(new SeparatorMenuItem());
         items.add(

@@ -235,7 +235,7 @@ public final class VitrineWindow implements AutoCloseable {
                         timeBar.runItems(),
                         current,
                         new Watching(freePlay, popovers, files, commands)::ask);
-        news = new NewsActions(view, sessions, lessons, list, tabs, offers, clusters);
+        news = new NewsActions(view, lessons, list, tabs, offers, clusters);
         challenges = new Challenges(sessions, lesson, current, notifications, runFiles);
         comparisons = new Comparisons(lesson, overlays, exports, appearance);
         UserLessons own =
@@ -404,8 +404,8 @@ public final class VitrineWindow implements AutoCloseable {
 
     private void connectParts() {
         view.setListener(follower);
-        view.travel().episodes().setScreen(new EpisodeScreen(view, current, layout, news));
-        view.travel().episodes().setSlowMotion(preferences.slowMotion());
+        view.playback().setDirector(new WindowDirector(view, current, sessions, layout));
+        view.playback().setSlowMotion(preferences.slowMotion());
         view.watchedProperty()
                 .subscribe((_, isWatched) -> {
                     bar.setWatched(isWatched);
@@ -496,7 +496,7 @@ public final class VitrineWindow implements AutoCloseable {
                 this::shownStage,
                 notifications,
                 preferences,
-                view.travel().episodes());
+                view.playback());
     }
 
     private Optional<DrawingView> shownStage() {
@@ -557,7 +557,7 @@ public final class VitrineWindow implements AutoCloseable {
         timeBar.renew();
         films.bar().renew();
 
-        view.show(view.model().snapshot(), view.model().nowMs());
+        view.renew();
     }
 
     // Callbacks for parts that need another part that is created after them.

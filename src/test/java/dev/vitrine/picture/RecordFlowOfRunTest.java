@@ -26,6 +26,7 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.theme.Theme;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,8 @@ final class RecordFlowOfRunTest {
 
     private final StageLayout stage = Stages.detailed();
 
+    @AutoClose private final PlayedStage played = new PlayedStage(stage);
+
     /// The cells that were shown, and the records whose dots were seen on their way, as `replica
     /// offset`.
     private final Set<String> shown = new HashSet<>();
@@ -85,11 +88,11 @@ final class RecordFlowOfRunTest {
     @CsvSource({"first-record, 1", "kill-the-leader, 3"})
     void nothingIsShownBeforeItsCause(String lesson, int brokers) {
         stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
-        stage.flow().setSlowdown(SLOWDOWN);
-        stage.flow().followNextRecord();
+        played.setSlowdown(SLOWDOWN);
+        played.playback().followNextRecord();
         try (Recording run = open(lesson)) {
             RecordedMoment end = new RecordedRun(run).latest();
-            stage.setContents(StillRecords.of(() -> end));
+            played.setContents(StillRecords.of(() -> end));
             play(run);
         }
         assertThat(faults).isEmpty();
@@ -104,7 +107,7 @@ final class RecordFlowOfRunTest {
         Set<String> read = new TreeSet<>();
         try (Recording run = open("four-cooks")) {
             RecordedMoment end = new RecordedRun(run).latest();
-            stage.setContents(StillRecords.of(() -> end));
+            played.setContents(StillRecords.of(() -> end));
             play(run);
             for (PartitionView partition : end.snapshot().partitions()) {
                 GroupPosition position = end.position("kitchen", partition.id());
@@ -158,7 +161,7 @@ final class RecordFlowOfRunTest {
             look(
                     frameMs,
                     now,
-                    stage.draw(
+                    played.draw(
                             new DrawingInput(
                                     now,
                                     nowMs,
@@ -175,7 +178,7 @@ final class RecordFlowOfRunTest {
     }
 
     private void look(long frameMs, Snapshot now, Drawing drawing) {
-        for (RecordFlow.Transfer way : stage.flow().transfers()) {
+        for (RecordFlow.Transfer way : played.frame().transfers()) {
             for (long offset = way.from(); way.kind() == Kind.READ && offset < way.to(); offset++) {
                 onTheWayToReaders.add(way.client() + " " + way.id() + " " + offset);
             }

@@ -147,7 +147,7 @@ final class BusyBench {
                 gapsMs.add((now - lastNanos) / NANOS_PER_MS);
             }
             lastNanos = now;
-            Snapshot drawn = open.window().stage().drawnSnapshot();
+            Snapshot drawn = open.window().playback().frame().snapshot();
             stageBehindMs = Math.max(stageBehindMs, clock.nowMs() - drawn.atMs());
             foldsBehindMs = Math.max(foldsBehindMs, clock.nowMs() - open.window().shown().atMs());
             if (drawn.node(KILLED) != null && !drawn.isUp(KILLED)) {

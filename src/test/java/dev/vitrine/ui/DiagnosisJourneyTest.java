@@ -67,7 +67,7 @@ final class DiagnosisJourneyTest {
                                             .getParent()
                                             .isVisible()))
                     .isFalse();
-            assertThat(Fx.on(() -> model.causeProperty().get())).isEmpty();
+            assertThat(Fx.on(() -> model.spokenProperty().get().text())).isEmpty();
             assertThat(
                             Fx.on(() -> {
                                 open.window().layout().explore();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.engine.event.ActionKind;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
-import dev.vitrine.picture.motion.episode.EpisodePlayer.SlowMotion;
+import dev.vitrine.picture.playback.SlowMotion;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
@@ -59,7 +59,7 @@ final class EpisodeFilmTest {
     }
 
     private static void quickly(VitrineWindow window) {
-        window.view.travel().episodes().setSlowMotion(SlowMotion.NEVER);
+        window.view.playback().setSlowMotion(SlowMotion.NEVER);
     }
 
     @Test

@@ -331,12 +331,12 @@ final class ExploreJourneyTest {
         Await.until(
                 "the first phase",
                 () ->
-                        open.window().travel().episodes().isReplay()
+                        open.window().playback().isReplay()
                                 && text(open, "#news-text").contains("roker 2"));
         assertThat(Fx.on(() -> open.node("#past-frame").isVisible())).isTrue();
         assertThat(open.session().cluster().clock().isPaused()).isFalse();
         assertThat(open.session().cluster().clock().slowdown()).isEqualTo(1);
-        Await.until("the present", () -> !open.window().travel().episodes().isReplay());
+        Await.until("the present", () -> !open.window().playback().isReplay());
     }
 
     private static void awaitPlaying(OpenWindow open) {
@@ -346,7 +346,7 @@ final class ExploreJourneyTest {
                 () ->
                         open.window().travel().isPast()
                                 && open.window().model().nowMs() > fromMs + 300
-                                && open.window().travel().player().isPlaying());
+                                && open.window().playback().isPlaying());
     }
 
     private static void awaitThirdCook(OpenWindow open) {

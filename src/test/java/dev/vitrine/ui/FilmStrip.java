@@ -7,6 +7,7 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.playback.Source;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
@@ -118,14 +119,20 @@ public record FilmStrip(List<Frame> frames, BufferedImage picture) {
             window.show(stage);
             RunView view = window.view;
             view.stop();
-            view.film(late);
-            window.bar.hideAddress();
             AtomicReference<RecordedMoment> moment = new AtomicReference<>();
+            view.playback()
+                    .open(
+                            new Source(
+                                    late.recording(),
+                                    Source.Reader.AT_ONCE,
+                                    (consumer, read) -> moment.get().readsSince(consumer, read)));
+            window.bar.hideAddress();
+
             view.layout()
                     .setContents(
                             StillRecords.of(() ->
                                     Objects.requireNonNullElse(
-                                            view.travel().episodes().shown().recorded(),
+                                            view.playback().frame().moment().recorded(),
                                             moment.get())));
             setUp.accept(window);
             for (int frame = -LEAD_IN_FRAMES; frame < count; frame++) {
@@ -142,11 +149,11 @@ public record FilmStrip(List<Frame> frames, BufferedImage picture) {
                                 moment.get().snapshot().counters().events(),
                                 event -> {
                                     if (event instanceof Event.ActionBegan) {
-                                        view.travel().episodes().act();
+                                        view.playback().act();
                                     }
                                 });
+                view.playback().take(moment.get().snapshot(), nowMs, 0);
                 view.frame(timeOf(frame + LEAD_IN_FRAMES));
-                view.show(moment.get().snapshot(), nowMs);
                 ScaledRoot.settle(window.scene());
                 if (frame >= 0) {
                     String sentence = ((Labeled) window.scene().lookup("#news-text")).getText();

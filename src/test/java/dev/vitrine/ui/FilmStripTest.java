@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Generated;
 import dev.vitrine.engine.event.Event;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
+import dev.vitrine.picture.playback.SlowMotion;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.FilmStrip.Frame;
 
@@ -23,11 +23,7 @@ final class FilmStripTest {
                 KILL,
                 Event.ActionBegan.class::isInstance,
                 Duration.ofMillis(3_500),
-                window ->
-                        window.view
-                                .travel()
-                                .episodes()
-                                .setSlowMotion(EpisodePlayer.SlowMotion.NEVER));
+                window -> window.view.playback().setSlowMotion(SlowMotion.NEVER));
     }
 
     private static boolean hasTravellingRecord(Frame frame) {

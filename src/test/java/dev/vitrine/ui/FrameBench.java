@@ -3,7 +3,7 @@ package dev.vitrine.ui;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.fault.Fault;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
+import dev.vitrine.picture.playback.SlowMotion;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.support.memory.GarbageWatch;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -245,8 +245,8 @@ final class FrameBench {
                 "failover: three brokers, one is killed",
                 () -> {
                     Fx.on(() -> {
-                        shown.window().episodes().act();
-                        shown.window().episodes().setSlowMotion(EpisodePlayer.SlowMotion.NEVER);
+                        shown.window().playback().act();
+                        shown.window().playback().setSlowMotion(SlowMotion.NEVER);
                         return true;
                     });
                     session.apply(Fault.parse("kill 1"));

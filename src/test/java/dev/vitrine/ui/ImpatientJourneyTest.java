@@ -146,7 +146,7 @@ final class ImpatientJourneyTest {
         open.choose("time-share");
         Fx.on(() -> {
             Menus.item(open.window().scene(), "new-cluster-orders").fire();
-            open.window().travel().goBy(1_000);
+            open.window().playback().goBy(1_000);
             assertThat(open.window().travel().isPast()).isFalse();
             assertThat(open.node("#film").isVisible()).isFalse();
             return true;

@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
 import dev.vitrine.ui.draw.DrawingView;
@@ -147,7 +148,9 @@ final class LessonControlsTest {
             model.welcomeProperty().set(null);
             model.begin("my_title", List.of("my_chapter"));
             ask(model, 1, CHOICE);
-            window.layout().view().showCause("my_topic-0 has no leader.");
+            window.lesson()
+                    .spokenProperty()
+                    .set(new Sentence(Sentence.Kind.PHASE, "my_topic-0 has no leader.", ""));
             assertUnderscoresAreShown(window);
 
             model.finish();

@@ -22,9 +22,6 @@ final class LessonStudent {
 
     private static final int ACTIONS_MAX = 5;
 
-    /// Records are on their way for a tenth of the usual time.
-    private static final double FAST = 0.1;
-
     private final OpenWindow open;
     private final LessonModel lesson;
 
@@ -41,7 +38,6 @@ final class LessonStudent {
         this.open = open;
         this.lesson = open.window().lesson();
         this.acts = acts;
-        open.window().layout().flow().setSlowdown(FAST);
     }
 
     /// The student presses each key and clicks each control twice.

@@ -80,7 +80,7 @@ final class LessonVisitJourneyTest {
                         WELCOME,
                         WindowPreferences.in(folder.resolve("window.properties")),
                         OwnCourse.open(folder, shipped));
-        open.window().layout().flow().setSlowdown(0.1);
+
         return open;
     }
 

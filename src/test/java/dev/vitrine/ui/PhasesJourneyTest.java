@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
+import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.ui.common.WindowPreferences;
 
 import javafx.scene.control.Labeled;
@@ -37,8 +37,8 @@ final class PhasesJourneyTest {
     @Test
     void aPhaseIsShownAgainAndSkipped() {
         try (OpenWindow open = shopAndKitchen(WindowPreferences.none())) {
-            EpisodePlayer player = open.window().episodes();
-            assertThat(Fx.on(player::episode)).as("the rebalance of the start").isEmpty();
+            Playback player = open.window().playback();
+            assertThat(Fx.on(player::frame).phases()).as("the rebalance of the start").isNull();
 
             open.click(open.window().stage(), "kill-1");
             awaitSentence(open, "Broker 1 is dead, so nobody can write or read orders-0.");
@@ -54,7 +54,7 @@ final class PhasesJourneyTest {
             Await.until(
                     "the moment before the election",
                     () ->
-                            player.isPaused()
+                            player.frame().phases().isPaused()
                                     && open.window()
                                                     .model()
                                                     .moment()
@@ -74,7 +74,7 @@ final class PhasesJourneyTest {
     @Test
     void anotherActionEndsTheSlowMotionAndTheNextFailoverIsQuick() {
         try (OpenWindow open = shopAndKitchen(WindowPreferences.none())) {
-            EpisodePlayer player = open.window().episodes();
+            Playback player = open.window().playback();
             open.click(open.window().stage(), "kill-1");
             awaitSentence(open, "The controller waits for a heartbeat from broker 1.");
 
@@ -85,7 +85,7 @@ final class PhasesJourneyTest {
             open.click(open.window().stage(), "kill-3");
 
             awaitSentence(open, "Broker 3 is dead, so the controller must choose a new leader");
-            assertThat(Fx.on(player::isSlow)).isFalse();
+            assertThat(Fx.on(player::frame).phases().isSlow()).isFalse();
         }
     }
 
@@ -107,7 +107,7 @@ final class PhasesJourneyTest {
                                             < recording.firstMs() + 9_500);
 
             Fx.on(() -> {
-                open.window().travel().player().toggle();
+                open.window().playback().setPlaying(true);
                 return true;
             });
 

@@ -1,7 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
+import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.film.GifFile;
@@ -91,9 +91,9 @@ final class ReadmePicture {
     }
 
     private static void filmEpisode(OpenWindow open, List<Shot> shots) {
-        EpisodePlayer player = open.window().episodes();
-        Await.until("an episode", () -> player.phase().isPresent());
-        while (Fx.on(() -> player.phase().isPresent())) {
+        Playback player = open.window().playback();
+        Await.until("an episode", () -> player.frame().phase() != null);
+        while (Fx.on(() -> player.frame().phase() != null)) {
             film(open, STAYS_MS.getLast(), shots);
         }
         film(open, CALM_MS, shots);

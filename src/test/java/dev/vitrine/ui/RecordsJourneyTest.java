@@ -36,7 +36,7 @@ final class RecordsJourneyTest {
             Await.until("the inspector", () -> open.has("#inspector"));
 
             Fx.on(() -> {
-                open.window().travel().goBy(0);
+                open.window().playback().goBy(0);
                 return true;
             });
             Await.until("the past", () -> open.window().travel().shown() != null);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
@@ -98,10 +98,9 @@ final class ReviewJourneyTest {
     }
 
     private void showsTheStepAgain(long before, long after) {
-        RecordFlow flow = open.window().layout().flow();
+        Playback playback = open.window().playback();
         List<Double> shares = new ArrayList<>();
         Fx.on(() -> {
-            flow.setSlowdown(1);
             slider().valueProperty().subscribe((was, now) -> shares.add(now.doubleValue()));
             return true;
         });
@@ -120,7 +119,7 @@ final class ReviewJourneyTest {
             travels =
                     Fx.on(() -> {
                         slider().adjustValue(share);
-                        return !flow.transfers().isEmpty();
+                        return !playback.renew().transfers().isEmpty();
                     });
         }
         assertThat(travels).as("records on their way at some place of the slider").isTrue();

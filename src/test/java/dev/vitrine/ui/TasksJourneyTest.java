@@ -135,8 +135,8 @@ final class TasksJourneyTest {
         onStage("kill-1");
         until("a failover", _ -> orders(0).leader() > 1);
         open.click("#news-again");
-        until("the replay", _ -> open.window().travel().episodes().isReplay());
-        until("its end", _ -> !open.window().travel().episodes().isReplay());
+        until("the replay", _ -> open.window().playback().isReplay());
+        until("its end", _ -> !open.window().playback().isReplay());
         onStage("restart-1");
         remedy("Let broker 1 lead");
         until("broker 1 leads", _ -> orders(0).leader() == 1);

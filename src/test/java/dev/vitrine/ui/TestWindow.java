@@ -10,7 +10,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
-import dev.vitrine.picture.motion.episode.EpisodePlayer.SlowMotion;
+import dev.vitrine.picture.playback.SlowMotion;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -223,7 +223,7 @@ public final class TestWindow implements AutoCloseable {
         // The phases of a failover depend on which broker the cluster has elected as its
         // controller.
         Fx.on(() -> {
-            window.episodes().forgetLast();
+            window.playback().forgetEpisode();
             return true;
         });
         awaitIdle();

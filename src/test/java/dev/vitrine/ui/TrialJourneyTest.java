@@ -57,7 +57,7 @@ final class TrialJourneyTest {
             open.startFromCourse("own");
             LessonModel lesson = open.window().lesson();
             DrawingView stage = open.window().layout().stage();
-            open.window().layout().flow().setSlowdown(0.1);
+
             Await.until("the offsets", () -> stage.drawing().element("answer-1") != null);
             open.click(stage, "answer-1");
             Await.until("the mark", () -> stage.drawing().element("own-answer") != null);

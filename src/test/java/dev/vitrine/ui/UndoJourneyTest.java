@@ -61,7 +61,7 @@ class UndoJourneyTest {
     /// What cannot be taken back now can be later.
     private static void nothingIsDoneToThePast(OpenWindow open) {
         Fx.on(() -> {
-            open.window().travel().goBy(0);
+            open.window().playback().goBy(0);
             return true;
         });
         Await.until("the past", () -> open.window().travel().shown() != null);

@@ -5,7 +5,7 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
+import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.FilePrompt;
@@ -85,8 +85,8 @@ final class WindowParts implements AutoCloseable {
         window.view.layout().setContents(contents);
     }
 
-    EpisodePlayer episodes() {
-        return window.view.travel().episodes();
+    Playback playback() {
+        return window.view.playback();
     }
 
     void showRecording(Recording recording) {

@@ -39,7 +39,7 @@ final class WindowRest implements BooleanSupplier {
     @Override
     public boolean getAsBoolean() {
         Session session = window.session();
-        if (session == null || window.episodes().isBehind()) {
+        if (session == null || window.playback().isBehind()) {
             return false;
         }
         LiveRun run = session.run();

@@ -273,6 +273,13 @@ public final class LessonSchema {
                             "Whether the cluster continues while the step waits for the student."
                                     + " Default: false."),
                     field(
+                            "pace",
+                            new OneOf(List.of("slow", "quick", "wait")),
+                            "How the step plays a failover or a rebalance: slowly with a sentence"
+                                    + " for each phase, in about three seconds, or waiting at each"
+                                    + " phase until the viewer goes on. Without it, the first of"
+                                    + " each kind in the lesson is slow."),
+                    field(
                             "varies",
                             new Bool(),
                             "Whether the stage after the step differs from run to run, for example"
@@ -397,7 +404,7 @@ public final class LessonSchema {
             object(
                     "testStep",
                     "a step of a test",
-                    Stream.of("narrate", "let", "act", "wait", "expect", "varies")
+                    Stream.of("narrate", "let", "act", "wait", "expect", "varies", "pace")
                             .map(STEP::field)
                             .toArray(Field[]::new));
 

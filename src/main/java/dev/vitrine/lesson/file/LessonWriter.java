@@ -304,6 +304,7 @@ public final class LessonWriter {
         json.parts("tryWith", trial.controls(), LessonWriter::write);
         json.put("running", step.guidance().running());
         json.put("varies", step.guidance().varies());
+        json.put("pace", step.guidance().pace().word());
         json.put("introduces", words(step.guidance().explains()));
         json.put("repeat", step.guidance().repeat());
         json.put("notes", step.guidance().notes());

@@ -10,6 +10,7 @@ import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.OutputSpot;
+import dev.vitrine.lesson.Pace;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;
@@ -26,6 +27,7 @@ import dev.vitrine.lesson.json.Json;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -98,6 +100,9 @@ final class StepReader {
                         until,
                         fields.isTrue("running"),
                         fields.isTrue("varies"),
+                        fields.has("pace")
+                                ? Pace.valueOf(fields.text("pace").toUpperCase(Locale.ROOT))
+                                : Pace.USUAL,
                         fields.texts("introduces").stream().map(GlossaryTerm::of).toList(),
                         fields.text("repeat"),
                         fields.text("notes"),

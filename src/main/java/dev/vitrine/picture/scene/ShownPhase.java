@@ -6,6 +6,8 @@ import dev.vitrine.model.projection.snapshot.Episode.Step;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Objects;
+
 /// The phase of an episode that the window shows.
 ///
 /// @param index of the phase in the episode
@@ -34,11 +36,14 @@ public record ShownPhase(Episode episode, int index, double sent, boolean isSlow
         return sent >= 1;
     }
 
-    /// Whether the stage has the same layout for both phases. Only the message's position may
-    /// differ.
-    public boolean isLaidOutAs(ShownPhase other) {
-        return index == other.index
-                && hasArrived() == other.hasArrived()
-                && episode.equals(other.episode);
+    /// Whether the stage has the same layout for both. Only the position of a message may differ.
+    ///
+    /// @param one null between two episodes, like `other`
+    public static boolean areLaidOutAlike(@Nullable ShownPhase one, @Nullable ShownPhase other) {
+        return one == null || other == null
+                ? Objects.equals(one, other)
+                : one.index == other.index
+                        && one.hasArrived() == other.hasArrived()
+                        && one.episode.equals(other.episode);
     }
 }

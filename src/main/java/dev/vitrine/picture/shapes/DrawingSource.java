@@ -22,13 +22,6 @@ public interface DrawingSource {
         return describe(input.snapshot());
     }
 
-    /// The snapshot that the latest drawing shows, which may lag behind the cluster.
-    ///
-    /// @param newest the snapshot that was passed for that drawing
-    default Snapshot drawnOf(Snapshot newest) {
-        return newest;
-    }
-
     /// Whether the next frame differs although the cluster did not change.
     default boolean isMoving() {
         return false;

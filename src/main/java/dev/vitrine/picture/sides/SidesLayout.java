@@ -7,6 +7,7 @@ import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.logs.RecordLink;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.shapes.Box;
@@ -79,7 +80,6 @@ public final class SidesLayout implements DrawingSource {
         this.history = history;
         right.setContents(contents);
         right.setReceived(received);
-        left.flow().setRight(right.flow());
     }
 
     /// Lets the user explore both stages, in the window with all panels.
@@ -119,9 +119,19 @@ public final class SidesLayout implements DrawingSource {
         right.setContents(contents);
     }
 
-    /// Sets the right cluster's snapshot for the next drawings.
+    /// Sets the right cluster's state for the next drawings.
     public void showRight(Snapshot snapshot) {
-        onRight = snapshot;
+        var _ = showRight(Frame.still(snapshot, snapshot.atMs()));
+    }
+
+    /// Sets the right cluster's frame for the next drawings.
+    ///
+    /// @return whether the caller must redraw the stage
+    @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
+    public boolean showRight(Frame frame) {
+        boolean isNew = frame.snapshot() != onRight;
+        onRight = frame.snapshot();
+        return right.show(frame) || isNew;
     }
 
     @Override
@@ -149,11 +159,6 @@ public final class SidesLayout implements DrawingSource {
         lines.add(rows.isEmpty() ? say("Nothing differs") + "." : say("What differs") + ":");
         rows.forEach(row -> lines.add(DifferenceStrip.sentence(row, left.options().names()) + "."));
         return String.join("\n", lines);
-    }
-
-    @Override
-    public Snapshot drawnOf(Snapshot newest) {
-        return left.drawnSnapshot();
     }
 
     @Override
@@ -271,10 +276,9 @@ public final class SidesLayout implements DrawingSource {
         return drawing.drawing(input.width(), end + below);
     }
 
-    /// Updates the table from the snapshots that the stages show, which may lag behind the
-    /// clusters.
+    /// Updates the table from the snapshots that the stages show.
     private void compare(DrawingInput input) {
-        Differences now = history.between(left.drawnSnapshot(), right.drawnSnapshot());
+        Differences now = history.between(input.snapshot(), onRight);
         long frameMs = input.frameMs();
         if (shown.equals(newest)) {
             waitsSinceMs = frameMs;

@@ -5,7 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.TimeCommand;
 import dev.vitrine.model.fault.TimeCommand.Goal;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
+import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.CurrentSession;
@@ -41,14 +41,13 @@ public final class TimeActions implements TimeBar.Actions {
 
     @Override
     public void togglePause() {
-        EpisodePlayer episodes = travel.episodes();
-        if (travel.pastMs().isPresent()) {
-            travel.player().toggle();
-            episodes.setPaused(!travel.player().isPlaying());
+        Playback playback = travel.playback();
+        if (playback.isPast()) {
+            playback.setPlaying(!playback.isPlaying());
             return;
         }
         // Pause or resume the episode's animation together with the cluster.
-        current.controls().ifPresent(now -> episodes.setPaused(!now.cluster().clock().isPaused()));
+        current.controls().ifPresent(now -> playback.setPaused(!now.cluster().clock().isPaused()));
         current.controlTime(now ->
                 now.perform(
                         Action.of(
@@ -59,7 +58,7 @@ public final class TimeActions implements TimeBar.Actions {
 
     @Override
     public void step() {
-        travel.episodes().act();
+        travel.playback().act();
         current.controlTime(this::step);
     }
 

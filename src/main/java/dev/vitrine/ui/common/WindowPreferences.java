@@ -1,7 +1,7 @@
 package dev.vitrine.ui.common;
 
 import dev.vitrine.cluster.live.OperatingSystem;
-import dev.vitrine.picture.motion.episode.EpisodePlayer.SlowMotion;
+import dev.vitrine.picture.playback.SlowMotion;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.ui.panel.Drawer;
 

@@ -14,7 +14,7 @@ import dev.vitrine.lesson.PuzzleVerdict;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.ForwardingAudience;
 import dev.vitrine.run.player.Player;
@@ -38,7 +38,7 @@ final class ChallengePlay extends ForwardingAudience {
     private final LessonModel model;
     private final ChallengeModel challenge;
     private final Map<String, String> before;
-    private final RecordFlow flow;
+    private final Playback playback;
     private final Player player;
 
     /// Null unless this challenge is the second half of a puzzle. A puzzle's test skips idle time,
@@ -64,9 +64,9 @@ final class ChallengePlay extends ForwardingAudience {
             Session session,
             LessonModel model,
             Map<String, String> before,
-            RecordFlow flow) {
+            Playback playback) {
         this.lesson = lesson;
-        this.flow = flow;
+        this.playback = playback;
         this.player = session.player().orElseThrow();
         this.puzzle = player.lesson().puzzle();
         this.session = session;
@@ -147,6 +147,7 @@ final class ChallengePlay extends ForwardingAudience {
     @Override
     public void onStep(String number, Step step) {
         atLastMove = player.now();
+        lesson.show(() -> challenge.setStep(step));
     }
 
     @Override
@@ -224,7 +225,7 @@ final class ChallengePlay extends ForwardingAudience {
         long nowMs = session.cluster().clock().nowMs();
         long outOfSequence = PuzzlePlay.outOfSequence(player);
         lesson.show(() -> {
-            flow.reset();
+            playback.settle();
             model.puzzle().setStopped(nowMs, atLastMove, outOfSequence);
         });
     }

@@ -3,11 +3,11 @@ package dev.vitrine.ui.course;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.SideBySide;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.run.Branch;
 import dev.vitrine.ui.run.Branch.Origin;
 import dev.vitrine.ui.run.Branch.Script;
-import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.run.RunView;
 
 import javafx.scene.Node;

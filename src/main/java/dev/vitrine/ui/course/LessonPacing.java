@@ -6,7 +6,9 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.ui.run.RunView;
+
+import javafx.application.Platform;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /// Pauses and resumes the cluster's clock to match the student's pace. While a lesson waits for the
 /// student, the cluster's time stands still. After an action of the student, time runs until the
@@ -42,8 +42,7 @@ final class LessonPacing implements Pacing {
     private static final int FRAMES_TO_READ = 3;
 
     private final DilatableClock clock;
-    private final RecordFlow flow;
-    private final BooleanSupplier isBehind;
+    private final RunView view;
 
     /// Whether the lesson waits for the picture of an episode. In the lesson view, the cluster
     /// stands still meanwhile.
@@ -70,8 +69,6 @@ final class LessonPacing implements Pacing {
     /// Completes when the picture shows everything up to [#pictureAtMs].
     private @Nullable CompletableFuture<Void> picture;
 
-    private Supplier<CompletableFuture<Void>> folds = () -> CompletableFuture.completedFuture(null);
-
     /// Completes when the events before the awaited picture are folded; null until a frame asks.
     private @Nullable CompletableFuture<Void> folded;
 
@@ -79,17 +76,10 @@ final class LessonPacing implements Pacing {
     private long pictureAtMs;
 
     /// @param clock the cluster's clock
-    /// @param flow delays the picture
-    /// @param isBehind whether the picture of an episode has more to show; called in [#frame]
-    LessonPacing(DilatableClock clock, RecordFlow flow, BooleanSupplier isBehind) {
-        this.isBehind = isBehind;
+    /// @param view shows the cluster; only used on the JavaFX thread
+    LessonPacing(DilatableClock clock, RunView view) {
         this.clock = clock;
-        this.flow = flow;
-    }
-
-    /// @param folds says when all events so far are folded; called in [#frame]
-    synchronized void setFolds(Supplier<CompletableFuture<Void>> folds) {
-        this.folds = folds;
+        this.view = view;
     }
 
     @Override
@@ -137,7 +127,7 @@ final class LessonPacing implements Pacing {
 
     @Override
     public void followNextRecord() {
-        flow.followNextRecord();
+        Platform.runLater(view.playback()::followNextRecord);
     }
 
     /// Call it when the student acts on the stage. Time then runs until the effect is visible.
@@ -186,11 +176,11 @@ final class LessonPacing implements Pacing {
     /// Call it in each frame of the window. Ends the wait for the picture once that has caught up,
     /// and pauses the clock once the cluster is quiet.
     ///
-    /// @param frameMs the pulse's time
+    /// @param frameMs the time on the screen
     synchronized void frame(Snapshot now, long frameMs) {
         CompletableFuture<Void> awaited = picture;
         boolean hadEpisode = awaitsEpisode;
-        awaitsEpisode = awaited != null && isBehind.getAsBoolean();
+        awaitsEpisode = awaited != null && view.playback().isBehind();
         if (awaitsEpisode != hadEpisode) {
             pauseOrResume(true);
         }
@@ -198,7 +188,7 @@ final class LessonPacing implements Pacing {
             framesToRead = FRAMES_TO_READ;
         } else if (awaited != null) {
             if (framesToRead > 0 && --framesToRead == 0) {
-                pictureAtMs = flow.settledAtMs();
+                pictureAtMs = view.playback().settledAtMs();
             }
             if (framesToRead == 0 && (!isShown || frameMs >= pictureAtMs)) {
                 picture = null;
@@ -212,7 +202,7 @@ final class LessonPacing implements Pacing {
 
     private boolean isFolded() {
         if (folded == null) {
-            folded = folds.get();
+            folded = view.folded();
         }
         return folded.isDone();
     }

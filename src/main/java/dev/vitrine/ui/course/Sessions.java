@@ -428,12 +428,7 @@ public final class Sessions {
                 null,
                 (started, begun) -> {
                     ChallengePlay begins =
-                            new ChallengePlay(
-                                    begun,
-                                    started,
-                                    lessonModel,
-                                    values,
-                                    Objects.requireNonNull(lessonLayout).flow());
+                            new ChallengePlay(begun, started, lessonModel, values, view.playback());
                     challenge = begins;
                     return begins;
                 });
@@ -477,9 +472,8 @@ public final class Sessions {
                         started.cluster().clock().setSlowdown(options.slowdown());
                     }
                     LessonLayout shows = Objects.requireNonNull(lessonLayout);
-                    new RightFollower(shows, current).follow(started.player().orElseThrow(), view);
+                    shows.followRight(started.player().orElseThrow());
                     LessonPacing pacing = shows.begin(started);
-                    pacing.setFolds(view::folded);
                     LessonPlay begun =
                             new LessonPlay(
                                     lesson,

@@ -1,16 +1,16 @@
 package dev.vitrine.ui.course;
 
-import dev.vitrine.model.projection.snapshot.Episode;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
+import dev.vitrine.picture.playback.Film;
+import dev.vitrine.picture.playback.PhaseList;
+import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.ui.course.SeenSteps.Seen;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.ReviewModel;
 import dev.vitrine.ui.model.StepPage;
-import dev.vitrine.ui.run.RunSpan;
 import dev.vitrine.ui.run.RunView;
-import dev.vitrine.ui.run.StepReplay;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// *Back* and *Show that again*: shows finished steps from the recording, while the cluster stands
 /// still. The player does not know of it. All methods are for the JavaFX thread.
@@ -42,6 +41,7 @@ public final class StepReview {
     private final LessonModel model;
     private final ReviewModel controls;
     private final RunView view;
+    private final Playback playback;
     private final LessonLayout layout;
     private final SeenSteps seen;
     private final List<Runnable> postponed = new ArrayList<>();
@@ -55,23 +55,25 @@ public final class StepReview {
     /// The question of the present step after another vote, until that step is shown; else null.
     private @Nullable ShownQuestion votedAgain;
 
-    /// The moments of the shown step; null until they are needed and read.
-    private @Nullable StepReplay replay;
+    /// The film of the shown step; null until it is needed and computed.
+    private @Nullable Film film;
 
     private boolean isReading;
 
     /// Counts the reads, to ignore results that arrive late.
     private int reads;
 
-    private boolean isPlaying;
+    /// Whether the film is to play as soon as it is there.
+    private boolean plays;
 
-    /// Whether the slider has moved, and the picture has not followed yet.
-    private boolean hasMoved;
+    /// Whether the playback shows the film.
+    private boolean showsFilm;
 
     StepReview(LessonModel model, RunView view, LessonLayout layout) {
         this.model = model;
         this.controls = model.review();
         this.view = view;
+        this.playback = view.playback();
         this.layout = layout;
         this.seen = new SeenSteps(model, view);
         model.promptProperty().subscribe(this::observe);
@@ -218,9 +220,9 @@ public final class StepReview {
 
     private void showLive() {
         if (layout.isPast()) {
-            layout.flow().reset();
-            view.showPresent();
-            layout.flow().followNextRecord();
+            playback.goLive();
+            view.renew();
+            playback.followNextRecord();
             layout.setPast(false);
         }
     }
@@ -230,10 +232,12 @@ public final class StepReview {
     /// Replays the shown step from its beginning. If the present step has played an episode, that
     /// is shown again with its phases.
     public void showAgain() {
-        EpisodePlayer episodes = view.travel().episodes();
-        Optional<Episode> played =
-                episodes.episode().filter(_ -> !layout.isPast() && !model.puzzle().isShown());
-        played.ifPresentOrElse(episode -> episodes.replay(episode.id(), 0), () -> move(0, true));
+        PhaseList played = playback.frame().phases();
+        if (played == null || layout.isPast() || model.puzzle().isShown()) {
+            move(0, true);
+        } else {
+            playback.replay(played.episode().id(), 0);
+        }
     }
 
     /// Shows one moment of the shown step.
@@ -243,26 +247,26 @@ public final class StepReview {
         move(share, false);
     }
 
-    private void move(double share, boolean plays) {
+    private void move(double share, boolean goesOn) {
         RunSpan span = span();
         if (span == null || span.isEmpty() || model.diagnosis().isHidden()) {
             return;
         }
-        isPlaying = plays;
-        hasMoved = true;
+        plays = goesOn;
         controls.shareProperty().set(share);
         layout.setPast(true);
-        if (replay == null && !isReading) {
+        if (film != null) {
+            showFilm(film);
+        } else if (!isReading) {
             read(span, true);
         }
     }
 
     private void stopReplay() {
         reads++;
-        replay = null;
+        film = null;
         isReading = false;
-        isPlaying = false;
-        hasMoved = false;
+        showsFilm = false;
         controls.shareProperty().set(1);
     }
 
@@ -273,49 +277,39 @@ public final class StepReview {
         int mine = ++reads;
         isReading = isWhole;
         Futures.whenDone(
-                StepReplay.Moments.read(span, view),
-                (moments, failure) -> {
+                playback.filmOf(span),
+                (read, failure) -> {
                     if (mine != reads) {
                         return;
                     }
                     isReading = false;
-                    if (moments == null) {
+                    if (read == null) {
                         LOG.warn("A step could not be read from the recording", failure);
                         showPresent();
                         // From now on Back plays the lesson again.
                         forget();
                     } else if (isWhole) {
-                        replay = new StepReplay(span, moments, view, layout.flow());
+                        film = read;
+                        showFilm(read);
                     } else {
-                        new StepReplay(span, moments, view, layout.flow()).showResult();
+                        playback.show(read, 1, false);
                     }
                 });
     }
 
-    private void frame(long frameMs) {
-        StepReplay step = replay;
-        if (step == null || !layout.isPast()) {
-            return;
-        }
-        double share = controls.shareProperty().get();
-        if (hasMoved) {
-            step.measure(layout.slowdown());
-            step.goTo(share, frameMs);
-        } else if (isPlaying) {
-            share = step.advance(frameMs);
-            controls.shareProperty().set(share);
-        } else if (layout.flow().isMoving(frameMs)) {
-            // The frames go on, but the records must stay where they are.
-            step.goTo(share, frameMs);
-        }
-        if (share >= 1 && (hasMoved || isPlaying)) {
-            isPlaying = false;
-            if (present == null) {
+    private void showFilm(Film step) {
+        showsFilm = true;
+        playback.show(step, controls.shareProperty().get(), plays);
+    }
+
+    /// Moves the slider with the film. After its end, the present step shows the present again.
+    private void frame() {
+        if (showsFilm) {
+            controls.shareProperty().set(playback.share());
+            showsFilm = playback.share() < 1 || present != null;
+            if (!showsFilm) {
                 showLive();
-            } else {
-                step.showResult();
             }
         }
-        hasMoved = false;
     }
 }

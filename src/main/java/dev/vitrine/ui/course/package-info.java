@@ -7,7 +7,7 @@
 /// 4. [LessonLayout] switches between the lesson view and the window with all panels.
 /// 5. `LessonPacing` stops the cluster's time while a lesson waits for the student.
 /// 6. `StepReview` shows earlier steps without the player: `SeenSteps` keeps what each one showed,
-///    and `StepReplay` hands its recorded moments to the stage.
+///    and the playback shows its film. [LessonDirector] says what a lesson wants from the playback.
 /// 7. `DiagnosisDesk` replaces the stage until the student has named the cause.
 /// 8. `WelcomePlay` plays the first screen, which is a lesson of one step.
 /// 9. `Forks` repeats a run on a new cluster, and `FreePlaySides` on two.

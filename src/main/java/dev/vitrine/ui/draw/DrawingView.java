@@ -269,16 +269,6 @@ public final class DrawingView extends Region {
         return drawing;
     }
 
-    /// Returns the snapshot that the current drawing shows. Without frames or a drawing, returns
-    /// the newest snapshot.
-    public Snapshot drawnSnapshot() {
-        if (frameMs == DrawingInput.NO_PULSE || !isShown.getValue()) {
-            return snapshot;
-        }
-        drawIfOutdated();
-        return isOutdated ? snapshot : source.drawnOf(snapshot);
-    }
-
     /// Describes the whole view as text, one sentence per line.
     public String description() {
         return source.description(drawingInput(getWidth(), getHeight()));

@@ -25,6 +25,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,7 +72,8 @@ final class ChallengeStrip extends Strip {
                         challenge.stateProperty(),
                         challenge.results(),
                         challenge.hintProperty(),
-                        challenge.eventProperty())) {
+                        challenge.eventProperty(),
+                        model.spokenProperty())) {
             each.addListener(changed -> arrange());
         }
         arrange();
@@ -90,7 +93,11 @@ final class ChallengeStrip extends Strip {
                 state == State.CHANGING
                         ? announcementOr(challenge.sentence())
                         : challenge.sentence();
-        parts.add(glossary.text(sentence, LessonStyles.GOAL, "goal", linked));
+        if (model.spokenProperty().get().isEmpty()) {
+            parts.add(glossary.text(sentence, LessonStyles.GOAL, "goal", linked));
+        } else {
+            parts.addAll(narrator(glossary, "goal", linked));
+        }
         if (!challenge.hasVerdict() && challenge.eventProperty().get().isEmpty()) {
             String about = lesson.chapters().getFirst().title();
             parts.add(glossary.text(about, LessonStyles.HINT, "about-test", linked));
@@ -150,6 +157,12 @@ final class ChallengeStrip extends Strip {
         }
         challenge.results().forEach(each -> lines.add(each.text() + " " + each.found()));
         return String.join(" ", lines) + " " + main.getText() + ": " + keyHint.getText() + ".";
+    }
+
+    /// The results need the room of the row after its episode.
+    @Override
+    void showPhases(@Nullable Node phases, boolean isPlaying) {
+        super.showPhases(isPlaying ? phases : null, isPlaying);
     }
 
     // ---- buttons -------------------------------------------------------------------------------

@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Turn;
 import dev.vitrine.ui.console.StepOutput;
@@ -73,6 +74,7 @@ final class LessonStrip extends Strip {
     /// The question at which the student has pressed Space without an answer; null for none.
     private @Nullable ShownQuestion unanswered;
 
+    private boolean playsPhases;
     private final BooleanProperty stacked = new SimpleBooleanProperty(this, "stacked");
 
     /// The model values that the strip shows. The strip is rebuilt only when they change.
@@ -124,7 +126,7 @@ final class LessonStrip extends Strip {
                         number.textProperty(),
                         model.turnProperty(),
                         model.missingProperty(),
-                        model.causeProperty(),
+                        model.spokenProperty(),
                         model.references().outputsProperty(),
                         model.references().allProperty(),
                         model.lectureProperty(),
@@ -220,7 +222,7 @@ final class LessonStrip extends Strip {
                                 model.missingProperty().get(),
                                 model.waitsForProperty().get()));
         now.add(model.welcomeProperty().get());
-        now.add(model.causeProperty().get());
+        now.add(List.of(spokenNow().text(), spokenNow().more()));
         now.add(asked);
         now.add(isAuto());
         now.add(isNudged(asked));
@@ -269,6 +271,15 @@ final class LessonStrip extends Strip {
         stacked.set(isStacked);
     }
 
+    @Override
+    void showPhases(@Nullable Node row, boolean isPlaying) {
+        if (isPlaying != playsPhases || above.getChildren().isEmpty() != (row == null)) {
+            playsPhases = isPlaying;
+            super.showPhases(row, isPlaying);
+            fit();
+        }
+    }
+
     /// Shrinks the font of a long text, so that the stage keeps its size. The strip grows only if
     /// the smallest font does not fit.
     private void fit() {
@@ -276,6 +287,12 @@ final class LessonStrip extends Strip {
             return;
         }
         getStyleClass().removeAll(LessonStyles.TIGHTER);
+        PanelParts.show(above, !above.getChildren().isEmpty());
+        applyCss();
+        if (!playsPhases && computePrefHeight(getWidth()) > getMinHeight()) {
+            // After its episode, the row gives way to a long text.
+            PanelParts.show(above, false);
+        }
         for (String style : LessonStyles.TIGHTER) {
             applyCss();
             if (computePrefHeight(getWidth())
@@ -323,6 +340,14 @@ final class LessonStrip extends Strip {
             addOutput(parts);
             return parts;
         }
+        if (!spokenNow().isEmpty()) {
+            // A request to the student stays, and takes the place of the second line.
+            List<Node> lines = narrator(glossary, "sentence", linked);
+            boolean requests = turn != null || (asked != null && asked.waits());
+            parts.addAll(requests ? lines.subList(0, 1) : lines);
+            addRequest(parts, asked, turn, linked);
+            return parts;
+        }
         String explanation = model.explanationProperty().get();
         if (asked != null && asked.right() != null) {
             boolean hasVotes = asked.votes() != null && asked.votes().total() > 0;
@@ -348,6 +373,21 @@ final class LessonStrip extends Strip {
             parts.add(glossary.text(narration, LessonStyles.SENTENCE, "sentence", linked));
         }
         addOutput(parts);
+        addRequest(parts, asked, turn, linked);
+        return parts;
+    }
+
+    /// What the narrator says. The sidebar is silent, because the bar below its stage speaks.
+    private Sentence spokenNow() {
+        return isNarrow ? Sentence.NONE : model.spokenProperty().get();
+    }
+
+    /// Adds the student's turn, or the open question.
+    private void addRequest(
+            List<Node> parts,
+            @Nullable ShownQuestion asked,
+            @Nullable Turn turn,
+            Set<GlossaryTerm> linked) {
         if (turn != null) {
             parts.add(glossary.text(turn.text(), LessonStyles.QUESTION, "turn", linked));
         } else if (asked != null && asked.waits()) {
@@ -356,7 +396,6 @@ final class LessonStrip extends Strip {
                 parts.add(line(howToAnswer(asked), LessonStyles.TRY_HEADING, "answer-first"));
             }
         }
-        return parts;
     }
 
     private String howToAnswer(ShownQuestion asked) {
@@ -412,7 +451,7 @@ final class LessonStrip extends Strip {
         } else if (asked != null && asked.waits()) {
             return List.of(answers(asked));
         }
-        if (explainsMarks()) {
+        if (explainsMarks() && spokenNow().isEmpty()) {
             return List.of(
                     line(
                             say(
@@ -421,7 +460,7 @@ final class LessonStrip extends Strip {
                             LessonStyles.HINT,
                             "about-marks"));
         }
-        return waitsFor.isEmpty()
+        return waitsFor.isEmpty() || !spokenNow().isEmpty()
                 ? List.of()
                 : List.of(line(say("Waiting for %s …", waitsFor), LessonStyles.HINT, "waits-for"));
     }
@@ -432,10 +471,10 @@ final class LessonStrip extends Strip {
         List<Node> parts = new ArrayList<>();
         Set<GlossaryTerm> linked = new HashSet<>();
         String narration = model.narrationProperty().get();
-        String explanation = model.explanationProperty().get();
-        if (!explanation.isEmpty()) {
-            parts.add(line(narration, LessonStyles.SENTENCE, "who-took-over"));
-            parts.add(glossary.text(explanation, LessonStyles.SENTENCE, "sentence", linked));
+        Sentence said = spokenNow();
+        if (!said.isEmpty()) {
+            parts.add(line(said.text(), LessonStyles.SENTENCE, "who-took-over"));
+            parts.add(glossary.text(said.more(), LessonStyles.SECOND_LINE, "sentence", linked));
         } else if (narration.isEmpty()) {
             parts.add(line(say("The brokers are starting …"), LessonStyles.SENTENCE, "waits-for"));
         } else {
@@ -532,10 +571,6 @@ final class LessonStrip extends Strip {
             } else if (part instanceof LinkedText words) {
                 lines.add(words.getText());
             }
-        }
-        String cause = model.causeProperty().get();
-        if (!cause.isEmpty() && model.welcomeProperty().get() == null) {
-            lines.add(cause);
         }
         ShownQuestion asked = model.questionProperty().get();
         if (asked != null && asked.waits()) {

@@ -46,7 +46,7 @@ public final class LessonStyles {
     /// this class.
     public static final String STEP_POSITION = "v-step-position";
 
-    static final String CAUSE = "v-cause";
+    static final String SECOND_LINE = "v-second-line";
     static final String RIGHT = "v-right-answer";
     static final String WRONG = "v-wrong-answer";
 

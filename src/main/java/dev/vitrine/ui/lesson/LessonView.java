@@ -8,6 +8,7 @@ import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.playback.PhaseList;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.ui.common.ScaledRoot;
@@ -18,7 +19,6 @@ import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.panel.OfferSource;
-import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PhaseRow;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.View;
@@ -28,9 +28,7 @@ import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
-import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
@@ -64,14 +62,6 @@ public final class LessonView extends BorderPane {
 
     private static final double STAGE_SHARE = 0.5;
     private static final double CHECKS_GAP = 14;
-
-    /// The bottom margin of the sentence on what just happened. It lies over the lowest part of the
-    /// stage, which has no cards.
-    private static final double CAUSE_GAP = 3;
-
-    /// How far the caption moves down into the strip during an episode, in pixels. The episode's
-    /// messages travel through the caption's usual position.
-    private static final double PHASES_LOWER = 18;
 
     private static final double STRIP_SHARE = 0.26;
 
@@ -152,7 +142,7 @@ public final class LessonView extends BorderPane {
         /// Shows the page of the course.
         void showLessons();
 
-        /// Shows the causes of the event that the caption reports.
+        /// Shows the causes of the episode or the news that is shown.
         void explainCause();
 
         /// Starts the diagnosis again, in the case with this number.
@@ -217,7 +207,7 @@ public final class LessonView extends BorderPane {
     private final PuzzleStrip puzzle;
     private final AutoStatus autoStatus;
     private final ScaledDrawing stage;
-    private final Button cause = PanelParts.button("");
+    private final PhaseRow phases;
     private final DrawingView picture = new DrawingView(new StageLayout());
     private final ScaledDrawing scaledPicture = new ScaledDrawing(picture);
     private final VBox pictures = new VBox();
@@ -228,7 +218,7 @@ public final class LessonView extends BorderPane {
     private boolean isAlone;
 
     /// @param stage draws the cluster for the lesson
-    /// @param phases the row of an episode's phases, shown beside the caption of the stage
+    /// @param phases the row of an episode's phases, shown above the sentence of a strip
     /// @param glossary opens beside the stage
     /// @param covered wraps a node in the overlay for the window's messages
     public LessonView(
@@ -240,6 +230,7 @@ public final class LessonView extends BorderPane {
             UnaryOperator<Node> covered) {
         this.model = model;
         this.glossary = glossary;
+        this.phases = phases;
         this.header = new LessonHeader(model, actions);
         this.strip = new LessonStrip(model, glossary, actions, false);
         this.trial = new TrialStrip(model, glossary, actions);
@@ -256,12 +247,6 @@ public final class LessonView extends BorderPane {
         getChildren().add(autoStatus);
         model.auto().statusProperty().subscribe(this::requestLayout);
         model.auto().stateProperty().subscribe(this::requestLayout);
-        cause.setId("cause");
-        cause.getStyleClass().add(LessonStyles.CAUSE);
-        cause.setWrapText(true);
-        cause.setFocusTraversable(false);
-        cause.setOnAction(event -> actions.explainCause());
-        cause.setVisible(false);
         picture.setId("lesson-picture");
         picture.setMinSize(0, 0);
         VBox.setVgrow(this.stage, Priority.ALWAYS);
@@ -273,27 +258,19 @@ public final class LessonView extends BorderPane {
                 .bind(
                         Bindings.and(header.checksProperty(), Bindings.not(model.lectureProperty()))
                                 .and(model.diagnosis().hiddenProperty().not()));
-        HBox caption = new HBox(CAUSE_GAP * 2, phases, cause);
-        caption.setAlignment(Pos.BOTTOM_CENTER);
-        caption.setMaxHeight(USE_PREF_SIZE);
-        caption.setMinWidth(0);
-        caption.setPickOnBounds(false);
-        cause.managedProperty().bind(cause.visibleProperty());
         StackPane middle = new StackPane(pictures);
 
         stage.showRecordTipsOnClick();
         inPlaceOfStage.setMinSize(0, 0);
         inPlaceOfStage.setVisible(false);
         middle.getChildren().add(inPlaceOfStage);
-        OutputRings.install(model, new StageLight(stage, middle), cause);
+        OutputRings.install(model, new StageLight(stage, middle));
         checks.managedProperty().bind(checks.visibleProperty());
         HBox.setMargin(checks, new Insets(CHECKS_GAP));
         HBox beside = new HBox(checks, glossary);
         beside.getStyleClass().add("v-stage");
         middle.getStyleClass().add("v-stage");
         middle.setMinSize(0, 0);
-        StackPane.setAlignment(caption, Pos.BOTTOM_CENTER);
-        StackPane.setMargin(caption, new Insets(0, 24, CAUSE_GAP, 24));
         header.wordsProperty().bindBidirectional(glossary.openProperty());
         glossary.openProperty()
                 .addListener((of, before, now) -> {
@@ -303,17 +280,10 @@ public final class LessonView extends BorderPane {
                 });
         setRight(beside);
         setTop(header);
-        StackPane withCaption = new StackPane(covered.apply(middle), caption);
-        withCaption.setMinSize(0, 0);
-        BorderPane center = new BorderPane(withCaption);
+        BorderPane center = new BorderPane(covered.apply(middle));
         SettingChoices choices = new SettingChoices(model, actions::change);
         narrow.subscribe(isNarrow -> arrangeWidth(isNarrow, center, choices));
         center.setMinSize(0, 0);
-        phases.visibleProperty()
-                .subscribe(hasPhases -> {
-                    caption.setTranslateY(hasPhases ? PHASES_LOWER : 0);
-                    center.setViewOrder(hasPhases ? -1 : 0);
-                });
         setCenter(center);
         model.lectureProperty().subscribe(this::arrangeLecture);
         model.phaseProperty().subscribe(phase -> arrange());
@@ -561,10 +531,14 @@ public final class LessonView extends BorderPane {
         stage.setResolution(factor);
     }
 
-    /// Shows the sentence on what just happened and why. An empty sentence hides it.
-    public void showCause(String sentence) {
-        cause.setText(sentence);
-        cause.setVisible(!sentence.isEmpty());
+    /// Shows the phases of an episode in the strip below the stage.
+    ///
+    /// @param now null for none
+    public void showPhases(@Nullable PhaseList now) {
+        phases.show(now);
+        if (getBottom() instanceof Strip shown) {
+            shown.showPhases(now == null ? null : phases, now != null && now.isPlaying());
+        }
     }
 
     /// Selects an answer, presses a control, or chooses a code example by its number, from 1.
@@ -600,6 +574,11 @@ public final class LessonView extends BorderPane {
     /// Moves the focus to the text, so that screen readers read it.
     public void focusText() {
         getBottom().requestFocus();
+    }
+
+    /// Whether the main button can be pressed.
+    public boolean canPress() {
+        return !(getBottom() instanceof Strip shown) || shown.canPress();
     }
 
     /// Runs the action of the main button, if the button can be pressed.

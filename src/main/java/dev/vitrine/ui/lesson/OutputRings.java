@@ -7,17 +7,14 @@ import dev.vitrine.ui.console.ValueMarks;
 import dev.vitrine.ui.model.LessonModel;
 
 import javafx.beans.Observable;
-import javafx.scene.Node;
 
 import java.util.List;
 
 /// Highlights values of a step's output with rings on the stage. The value that the student points
 /// at gets rings. If there is none, the values that stand out in the output get them.
-record OutputRings(LessonModel model, StageLight light, Node cause) {
-    /// @param cause the sentence on what just happened; it is hidden while the explanation of a
-    ///   value takes its position
-    static void install(LessonModel model, StageLight light, Node cause) {
-        OutputRings rings = new OutputRings(model, light, cause);
+record OutputRings(LessonModel model, StageLight light) {
+    static void install(LessonModel model, StageLight light) {
+        OutputRings rings = new OutputRings(model, light);
         for (Observable each :
                 List.of(
                         model.references().pointedProperty(),
@@ -39,6 +36,5 @@ record OutputRings(LessonModel model, StageLight light, Node cause) {
         // While a question waits for the output, explaining a value would reveal the answer.
         OutputValue explained = asked != null && asked.waitsForOutput() ? null : pointed;
         light.showAll(pointed == null ? lit : List.of(pointed), explained);
-        cause.setOpacity(explained == null ? 1 : 0);
     }
 }

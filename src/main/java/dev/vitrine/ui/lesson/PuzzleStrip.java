@@ -8,6 +8,7 @@ import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.model.projection.finding.Trouble;
+import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
 import dev.vitrine.ui.glossary.GlossaryPanel;
@@ -36,6 +37,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +48,9 @@ import java.util.Set;
 ///
 /// ```text
 /// status   the moves so far
-/// the goal, or the verdict                      Undo, or Show that again
-/// a trouble, or a hint
+/// the goal, as a heading
+/// a phase, a trouble, or the verdict            Undo, or Show that again
+/// its second line, or a hint
 /// the buttons for moves, or the settings        the button
 /// ```
 final class PuzzleStrip extends Strip {
@@ -111,6 +115,7 @@ final class PuzzleStrip extends Strip {
         }
         model.glossaryProperty().subscribe(this::arrange);
         model.nextProperty().subscribe(this::arrange);
+        model.spokenProperty().subscribe(this::arrange);
         puzzle.clusterProperty()
                 .subscribe(now -> {
                     if (Math.abs(now.atMs() - followedAtMs) >= FOLLOW_MS) {
@@ -142,6 +147,8 @@ final class PuzzleStrip extends Strip {
             return;
         }
         PuzzleTexts texts = withAnnouncement(PuzzleTexts.of(lesson, puzzle, test));
+        Sentence said = model.spokenProperty().get();
+        texts = said.isEmpty() ? texts : texts.saying(said.text(), said.more());
         boolean isPassed = puzzle.isPreventing() && test.stateProperty().get() == State.PASSED;
         status.setText(texts.status());
         status.pseudoClassStateChanged(
@@ -168,14 +175,14 @@ final class PuzzleStrip extends Strip {
         }
         arrangeButtons();
         setAccessibleText(
-                String.join(" ", texts.status(), texts.sentence(), texts.more())
+                String.join(" ", texts.status(), texts.goal(), texts.sentence(), texts.more())
                         + (main.isVisible()
                                 ? " " + main.getText() + ": " + keyHint.getText() + "."
                                 : ""));
     }
 
-    /// Shows the move or setting that *Auto* announces as the large sentence, and the goal below
-    /// it.
+    /// Shows the move or setting that *Auto* announces as the large sentence, and the other texts
+    /// below it.
     private PuzzleTexts withAnnouncement(PuzzleTexts texts) {
         boolean isChoosing =
                 puzzle.isPreventing()
@@ -184,8 +191,7 @@ final class PuzzleStrip extends Strip {
         String sentence = announcementOr(texts.sentence());
         return !isChoosing || sentence.equals(texts.sentence())
                 ? texts
-                : new PuzzleTexts(
-                        texts.status(), sentence, texts.sentence() + "\n" + texts.more(), null);
+                : texts.saying(sentence, (texts.sentence() + "\n" + texts.more()).strip());
     }
 
     private void showMoves(List<PuzzleAttempt.Made> now) {
@@ -214,7 +220,12 @@ final class PuzzleStrip extends Strip {
                                 puzzle.clusterProperty().get(),
                                 actions::colourOf);
         List<Object> now =
-                List.of(texts.sentence(), texts.more(), phrases, model.glossaryProperty().get());
+                List.of(
+                        texts.goal(),
+                        texts.sentence(),
+                        texts.more(),
+                        phrases,
+                        model.glossaryProperty().get());
         if (now.equals(shown)) {
             return;
         }
@@ -222,9 +233,12 @@ final class PuzzleStrip extends Strip {
         Set<GlossaryTerm> linked = new HashSet<>();
         ReferenceModel colours = new ReferenceModel();
         colours.coloursProperty().set(phrases);
+        Node goal = glossary.text(texts.goal(), LessonStyles.TRY_HEADING, "puzzle-goal", linked);
+        PanelParts.show(goal, !texts.goal().isEmpty());
         KeptFocus.onTerm(
                 lines,
                 List.of(
+                        goal,
                         trouble == null
                                 ? glossary.text(
                                         texts.sentence(),
@@ -276,6 +290,13 @@ final class PuzzleStrip extends Strip {
             case FAILED, BROKEN -> actions.tryAgain();
             case PASSED -> actions.startNext();
         }
+    }
+
+    /// The texts and the moves need the room of the row after its episode.
+    @Override
+    void showPhases(@Nullable Node phases, boolean isPlaying) {
+        super.showPhases(isPlaying ? phases : null, isPlaying);
+        PanelParts.show(top, !isPlaying);
     }
 
     private void actSecond() {

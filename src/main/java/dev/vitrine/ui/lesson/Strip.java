@@ -1,5 +1,8 @@
 package dev.vitrine.ui.lesson;
 
+import dev.vitrine.lesson.GlossaryTerm;
+import dev.vitrine.picture.playback.Sentence;
+import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
 
@@ -14,6 +17,12 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.RowConstraints;
+import javafx.scene.layout.VBox;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.Set;
 
 /// The base class of the strips below the stage: text at the left, and the main button at the
 /// right.
@@ -23,6 +32,11 @@ abstract class Strip extends GridPane {
 
     /// The label that names the key for the main button.
     final Label keyHint = new Label();
+
+    /// The place of the row of phases, above the text.
+    final VBox above = new VBox();
+
+    private boolean isStacked;
 
     Strip(String id, LessonModel model) {
         this.model = model;
@@ -37,7 +51,15 @@ abstract class Strip extends GridPane {
         getColumnConstraints().addAll(wide, narrow);
         RowConstraints row = new RowConstraints();
         row.setVgrow(Priority.ALWAYS);
-        getRowConstraints().add(row);
+        above.getStyleClass().add("v-above-sentence");
+        PanelParts.show(above, false);
+        above.managedProperty()
+                .subscribe(hasRow -> {
+                    // An empty row of the grid would have a gap.
+                    getRowConstraints()
+                            .setAll(hasRow ? List.of(new RowConstraints(), row) : List.of(row));
+                    placeRows();
+                });
         keyHint.getStyleClass().add(LessonStyles.KEY_HINT);
         main.setId("main-button");
         // The strip has the focus instead: a disabled button would lose it.
@@ -54,6 +76,7 @@ abstract class Strip extends GridPane {
     final void fill(Node text, Node buttons) {
         GridPane.setValignment(buttons, VPos.BOTTOM);
         add(text, 0, 0);
+        add(above, 0, 0, 2, 1);
         add(buttons, 1, 0);
     }
 
@@ -69,13 +92,43 @@ abstract class Strip extends GridPane {
         return announcement.isEmpty() ? sentence : announcement;
     }
 
+    /// Puts the row of phases above the text.
+    ///
+    /// @param row null for none
+    /// @param isPlaying false after the episode
+    void showPhases(@Nullable Node row, boolean isPlaying) {
+        List<Node> wanted = row == null ? List.of() : List.of(row);
+        if (!above.getChildren().equals(wanted)) {
+            above.getChildren().setAll(wanted);
+        }
+        PanelParts.show(above, row != null);
+    }
+
+    /// The lines of the narrator, for the place of the strip's large sentence.
+    ///
+    /// @param id of the first line
+    final List<Node> narrator(GlossaryPanel glossary, String id, Set<GlossaryTerm> linked) {
+        Sentence said = model.spokenProperty().get();
+        Node first = glossary.text(said.text(), LessonStyles.SENTENCE, id, linked);
+        return said.more().isEmpty()
+                ? List.of(first)
+                : List.of(
+                        first,
+                        glossary.text(
+                                said.more(), LessonStyles.SECOND_LINE, "second-line", linked));
+    }
+
+    final boolean canPress() {
+        return !main.isDisabled() && main.isVisible();
+    }
+
     /// Runs the action of the main button.
     abstract void act();
 
     /// Runs the action of the main button if the button is visible and enabled. Otherwise calls
     /// `refuse`.
     final void press() {
-        if (!main.isDisabled() && main.isVisible()) {
+        if (canPress()) {
             act();
         } else {
             refuse();
@@ -88,6 +141,15 @@ abstract class Strip extends GridPane {
     /// @param isNarrow whether the buttons are below the text
     void stack(boolean isNarrow) {
         setColumnSpan(getChildren().getFirst(), isNarrow ? 2 : 1);
-        setRowIndex(getChildren().getLast(), isNarrow ? 1 : 0);
+        isStacked = isNarrow;
+        placeRows();
+    }
+
+    private void placeRows() {
+        if (!getChildren().isEmpty()) {
+            int first = above.isManaged() ? 1 : 0;
+            setRowIndex(getChildren().getFirst(), first);
+            setRowIndex(getChildren().getLast(), first + (isStacked ? 1 : 0));
+        }
     }
 }

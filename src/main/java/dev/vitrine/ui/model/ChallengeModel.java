@@ -69,6 +69,7 @@ public final class ChallengeModel {
     private final ObjectProperty<Map<String, String>> values =
             new SimpleObjectProperty<>(this, "values", Map.of());
     private final IntegerProperty hint = new SimpleIntegerProperty(this, "hint");
+    private Lesson.@Nullable Step step;
     private final StringProperty event = new SimpleStringProperty(this, "event", "");
     private Map<String, String> unchanged = Map.of();
 
@@ -286,5 +287,14 @@ public final class ChallengeModel {
     /// empty.
     public StringProperty eventProperty() {
         return event;
+    }
+
+    /// The step of the test that has begun last; null before the first.
+    public Lesson.@Nullable Step step() {
+        return step;
+    }
+
+    public void setStep(Lesson.Step begun) {
+        step = begun;
     }
 }

@@ -8,6 +8,7 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Glossary;
+import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.Votes;
 import dev.vitrine.run.player.Turn;
@@ -117,7 +118,8 @@ public final class LessonModel {
     private final ObjectProperty<@Nullable Turn> turn = new SimpleObjectProperty<>(this, "turn");
     private final ObjectProperty<@Nullable Welcome> welcome =
             new SimpleObjectProperty<>(this, "welcome");
-    private final StringProperty cause = new SimpleStringProperty(this, "cause", "");
+    private final ObjectProperty<Sentence> spoken =
+            new SimpleObjectProperty<>(this, "spoken", Sentence.NONE);
     private final StringProperty missing = new SimpleStringProperty(this, "missing", "");
     private final ObjectProperty<@Nullable Long> selected =
             new SimpleObjectProperty<>(this, "selected");
@@ -225,7 +227,7 @@ public final class LessonModel {
         prompt.set(Prompt.NONE);
         turn.set(null);
         missing.set("");
-        cause.set("");
+
         selected.set(null);
         question.set(null);
         notes.set("");
@@ -526,9 +528,9 @@ public final class LessonModel {
         return welcome;
     }
 
-    /// The sentence on the latest event of this step and its cause; empty for none.
-    public StringProperty causeProperty() {
-        return cause;
+    /// What the narrator says. While it speaks, it replaces the author's sentence.
+    public ObjectProperty<Sentence> spokenProperty() {
+        return spoken;
     }
 
     /// The sentence on the missing precondition of the next step; empty for none.

@@ -13,13 +13,24 @@ import org.jspecify.annotations.Nullable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The three lines of text below the stage of a puzzle.
+/// The lines of text below the stage of a puzzle.
 ///
 /// @param status the progress, such as the number of moves left
-/// @param sentence the goal, or the verdict
+/// @param goal the heading while the student makes moves; otherwise empty
+/// @param sentence what the moves have done so far, or the verdict
 /// @param more details or a hint; may be empty
 /// @param trouble the trouble that the sentence describes; null if it describes none
-public record PuzzleTexts(String status, String sentence, String more, @Nullable Trouble trouble) {
+public record PuzzleTexts(
+        String status, String goal, String sentence, String more, @Nullable Trouble trouble) {
+    public PuzzleTexts(String status, String sentence, String more, @Nullable Trouble trouble) {
+        this(status, "", sentence, more, trouble);
+    }
+
+    /// A copy with another sentence and second line, under the same heading.
+    public PuzzleTexts saying(String first, String second) {
+        return new PuzzleTexts(status, goal, first, second, null);
+    }
+
     /// @param lesson the lesson of the half that is shown
     public static PuzzleTexts of(Lesson lesson, PuzzleModel model, ChallengeModel test) {
         return model.isPreventing()
@@ -55,7 +66,11 @@ public record PuzzleTexts(String status, String sentence, String more, @Nullable
                                         ? lesson.watchFor()
                                         : "");
         return new PuzzleTexts(
-                status, say("Your goal: %s", lesson.summary()), withHint(more, model), null);
+                status,
+                say("Your goal: %s", lesson.summary()),
+                more,
+                model.hint().orElse(""),
+                null);
     }
 
     private static String withHint(String line, PuzzleModel model) {

@@ -45,7 +45,6 @@ public final class StepPage {
                         keep(model.explanationProperty()),
                         keep(model.waitsForProperty()),
                         keep(model.missingProperty()),
-                        keep(model.causeProperty()),
                         keep(model.notesProperty()),
                         keep(model.turnProperty()),
                         keep(model.questionProperty()),

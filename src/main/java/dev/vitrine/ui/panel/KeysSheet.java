@@ -60,6 +60,9 @@ public final class KeysSheet extends VBox {
                     new Row(
                             english("Space"),
                             english("press the button; in a lesson go on; or pause")),
+                    new Row(
+                            "←  →",
+                            english("during a failover or rebalance: previous or next phase")),
                     new Row(english("Backspace"), english("in a lesson go one step back")),
                     new Row(".", english("do one step while time is paused")),
                     new Row(english("Esc"), english("clear the selection")),

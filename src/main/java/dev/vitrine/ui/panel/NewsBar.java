@@ -47,7 +47,7 @@ public final class NewsBar extends BorderPane {
     private static final int SENTENCE = 1;
 
     private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
-    private static final PseudoClass WITH_PHASES = PseudoClass.getPseudoClass("with-phases");
+    private static final PseudoClass TIGHT = PseudoClass.getPseudoClass("tight");
     private static final PseudoClass SMALL = PseudoClass.getPseudoClass("small");
 
     /// Callbacks for the bar's buttons.
@@ -107,8 +107,6 @@ public final class NewsBar extends BorderPane {
 
     /// @param phases shown above the sentence
     public NewsBar(Actions actions, PhaseRow phases) {
-        phases.visibleProperty()
-                .subscribe(isShown -> pseudoClassStateChanged(WITH_PHASES, isShown));
 
         this.actions = actions;
         setId("news");
@@ -138,6 +136,8 @@ public final class NewsBar extends BorderPane {
         setMargin(time, new Insets(0, 12, 0, 0));
         setMinWidth(0);
         widthProperty().subscribe(this::arrange);
+        phases.visibleProperty().subscribe(this::fit);
+        lines.widthProperty().subscribe(this::fit);
         sceneProperty().flatMap(Scene::heightProperty).subscribe(_ -> arrange());
     }
 
@@ -177,6 +177,15 @@ public final class NewsBar extends BorderPane {
         }
     }
 
+    /// The sentence keeps its size below the row of phases, unless it would be cut off.
+    private void fit() {
+        pseudoClassStateChanged(TIGHT, false);
+        if (lines.getChildren().getFirst().isVisible() && lines.getWidth() > 0) {
+            applyCss();
+            pseudoClassStateChanged(TIGHT, lines.prefHeight(lines.getWidth()) > lines.getHeight());
+        }
+    }
+
     /// Recreates the node of the current sentence, because its coloured phrases have changed.
     public void renewSentence() {
         lines.getChildren().set(SENTENCE, sentence(shown == null ? "" : shown.text()));
@@ -207,6 +216,7 @@ public final class NewsBar extends BorderPane {
         lesson.setText(say("Open the lesson"));
         lesson.setTooltip(new Tooltip(now.lesson()));
         offer(now);
+        fit();
     }
 
     private void offer(State now) {

@@ -40,6 +40,9 @@ public final class TimeBar extends HBox {
     /// The minimum width of the bar for showing the label LIVE, PAUSED or PAST.
     private static final double WHOLE_FROM = 600;
 
+    /// A picture that is less late than this counts as the present.
+    private static final long BEHIND_MS_MIN = 1_000;
+
     /// The speeds that can be chosen, as real seconds per second of the cluster.
     private static final List<Integer> SLOWDOWNS = List.of(1, 2, 5, 10, 20, 50, 100, 1_000);
 
@@ -88,7 +91,7 @@ public final class TimeBar extends HBox {
     /// @param over whether the run comes from a file
     /// @param firstMs time of the run's first event
     /// @param lastMs the run's current time
-    /// @param shownMs the requested moment
+    /// @param shownMs the time of the picture
     /// @param full whether the run is no longer recorded
     /// @param runs oldest first
     /// @param marks forks of the shown run
@@ -294,17 +297,9 @@ public final class TimeBar extends HBox {
         if (now.slowdown() != shown.slowdown()) {
             pace.setText(speed(now.slowdown()));
         }
-        String words = english(now.past() ? "PAST" : now.paused() ? "PAUSED" : "LIVE");
-        if (!say(words).equals(state.getText()) || state.getStyleClass().size() == 1) {
-            state.setText(say(words));
-            state.getStyleClass().setAll("label", "v-time-" + words.toLowerCase(Locale.ROOT));
-        }
+        showState(now);
         boolean exactly = now.past() || now.paused();
-        write(
-                clock,
-                NumberFormats.minutes(
-                        (now.past() ? now.shownMs() : now.lastMs()) - now.firstMs(),
-                        exactly ? 1 : 0));
+        write(clock, NumberFormats.minutes(now.shownMs() - now.firstMs(), exactly ? 1 : 0));
         if (!now.runs().equals(shown.runs()) || now.full() != shown.full()) {
             run.show(now.runs(), now.full(), actions::look);
         }
@@ -316,6 +311,24 @@ public final class TimeBar extends HBox {
             onAnotherRun.run();
         }
         layoutSpan();
+    }
+
+    private static boolean isBehind(State now) {
+        return !now.past() && now.lastMs() - now.shownMs() >= BEHIND_MS_MIN;
+    }
+
+    /// Says LIVE only if the picture is the present.
+    private void showState(State now) {
+        String kind =
+                english(now.past() || isBehind(now) ? "PAST" : now.paused() ? "PAUSED" : "LIVE");
+        String text =
+                isBehind(now)
+                        ? say("%s s BEHIND", Math.round((now.lastMs() - now.shownMs()) / 1_000.0))
+                        : say(kind);
+        if (!text.equals(state.getText()) || state.getStyleClass().size() == 1) {
+            state.setText(text);
+            state.getStyleClass().setAll("label", "v-time-" + kind.toLowerCase(Locale.ROOT));
+        }
     }
 
     /// Updates the texts that contain values, after a change of language.
@@ -354,7 +367,7 @@ public final class TimeBar extends HBox {
         }
         following = true;
         double length = Math.max(1, now.lastMs() - now.firstMs());
-        slider.setValue(now.past() ? (now.shownMs() - now.firstMs()) / length : 1);
+        slider.setValue(now.past() || isBehind(now) ? (now.shownMs() - now.firstMs()) / length : 1);
         following = false;
     }
 

@@ -143,7 +143,7 @@ public final class CurrentSession {
     /// Runs a fault or a repair that can be undone, and shows a failure. The command may overtake a
     /// slow command.
     public void changeFaults(String name, Consumer<Session> action, Undo.Step back) {
-        travel.episodes().act();
+        travel.playback().act();
         CompletableFuture<Session> done = attempt(Order.PASSES_SLOW, action);
         undo.push(name, done, back);
         showFailure(done);
@@ -163,7 +163,7 @@ public final class CurrentSession {
     ///
     /// @return completes on the JavaFX thread; the message of a failure is a sentence
     public CompletableFuture<Session> attempt(Consumer<Session> action) {
-        travel.episodes().act();
+        travel.playback().act();
         return attempt(Order.STRICT, action);
     }
 
@@ -201,7 +201,7 @@ public final class CurrentSession {
 
     /// Undoes the last action, when the commands before have ended.
     public void undo() {
-        travel.episodes().act();
+        travel.playback().act();
         whenReady(now ->
                 undo.press()
                         .ifPresentOrElse(

@@ -4,19 +4,20 @@ import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.workload.ReceivedRecord;
 import dev.vitrine.lesson.TimingPreset;
-import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.refusal.Refusal;
 import dev.vitrine.model.projection.snapshot.FrameTraffic;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.frames.topics.FlowLayout;
-import dev.vitrine.picture.motion.episode.LatePicture;
+import dev.vitrine.picture.playback.Frame;
+import dev.vitrine.picture.playback.Moment;
+import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.sides.SidesLayout;
 import dev.vitrine.run.LiveRun;
-import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.Run;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.WatchedRun;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.run.player.RightSide;
@@ -50,18 +51,18 @@ import java.util.function.Consumer;
 public final class RunView implements AutoCloseable {
     /// Callbacks for the parts of a window that show the same run.
     public interface Listener {
-        /// A frame of the screen begins.
-        void onFrame(long frameMs);
-
-        /// The stage has got a snapshot. The [WindowModel#moment] may be new, too.
+        /// Called last in each frame of the screen.
         ///
-        /// @param nowMs the engine's time
+        /// @param pulseMs the time of a clock that never stops
+        void onFrame(long pulseMs);
+
+        /// The playback has another state, or the stage has.
+        ///
+        /// @param snapshot the state that actions refer to
+        /// @param nowMs its time
         void onSnapshot(Snapshot snapshot, long nowMs);
 
-        /// The [WindowModel#moment] has changed without a snapshot, as when records arrive.
-        default void onMoment() {}
-
-        /// Called regularly while the past is shown, because the current run continues.
+        /// Called regularly while the stage is behind the current run, which continues.
         void onTick();
 
         /// Another cluster, a file or another branch of a fork is shown.
@@ -75,18 +76,20 @@ public final class RunView implements AutoCloseable {
     private final StageLayout layout = new StageLayout();
     private final FlowLayout flow = new FlowLayout(CONTROLS_HEIGHT);
     private final DrawingView stage = new DrawingView(layout);
-    private final ShownMoment moment = new ShownMoment(stage);
+
     private final TimeTravel travel;
+    private final Playback playback;
     private final Pulse pulse;
-    private final FramePace pace;
+    private final FramePace pace = new FramePace();
     private final Commands commands;
     private final StageRecords records;
     private @Nullable Listener listener;
 
-    /// Reads the second cluster; null until a run has one.
-    private @Nullable RunView right;
+    /// Null unless the current run has a second cluster.
+    private @Nullable SecondCluster right;
 
-    private boolean hasRight;
+    /// Null unless free play compares two running clusters.
+    private @Nullable SecondStage beside;
 
     /// Null unless free play has two clusters.
     private @Nullable SidesLayout sides;
@@ -94,24 +97,17 @@ public final class RunView implements AutoCloseable {
     private final BooleanProperty showsSides = new SimpleBooleanProperty(this, "showsSides");
     private final BooleanProperty watched = new SimpleBooleanProperty(this, "watched");
 
-    /// The moment that was last passed to the stage; null before the first.
-    private LatePicture.@Nullable Moment picture;
+    /// The frame whose state the stage has.
+    private Frame drawn = Frame.EMPTY;
 
-    private boolean wasPast;
-    private boolean isFilmed;
-    private boolean holdsEpisodes;
     private boolean showsTopics;
     private boolean isShown = true;
 
     /// @param commands reads logs and computes past moments in the background
     public RunView(Commands commands) {
-        this(commands, new FramePace());
-    }
-
-    private RunView(Commands commands, FramePace pace) {
-        this.pace = pace;
         travel = new TimeTravel(commands, this::changeRun);
-        pulse = new Pulse(this::show, this::frame, this::followStage, travel, this::tick, pace);
+        playback = travel.playback();
+        pulse = new Pulse(playback, this::frame, this::tick, pace);
         this.commands = commands;
         records =
                 new StageRecords(
@@ -153,7 +149,7 @@ public final class RunView implements AutoCloseable {
         this.isShown = isShown;
         model.setShown(isShown);
         if (comes) {
-            show(model.snapshot(), model.nowMs());
+            renew();
         }
     }
 
@@ -175,15 +171,17 @@ public final class RunView implements AutoCloseable {
         choosePicture();
     }
 
+    public boolean showsTopics() {
+        return showsTopics && sides == null;
+    }
+
     /// Draws the second cluster of a session beside the first, if it has one. Call it after
     /// [#attachRight], before any client starts.
     public void showSides(Session session) {
         RightSide side = session.player().map(Player::right).orElse(null);
-        RunView second = right();
-        if (side != null && second != null) {
-            SecondStage beside = new SecondStage(this, second, session, side);
-            second.setListener(beside);
-            second.show(side.run());
+        if (side != null && right != null) {
+            beside = new SecondStage(this, right, session, side);
+            right.follow(side.run());
             showSides(beside.layout());
         }
     }
@@ -206,7 +204,6 @@ public final class RunView implements AutoCloseable {
     }
 
     private void choosePicture() {
-        // An earlier run has only the recording of its left cluster.
         SidesLayout both = travel.branches().shown() == travel.branches().running() ? sides : null;
         stage.setSource(both != null ? both : showsTopics ? flow : layout);
         showsSides.set(both != null);
@@ -219,6 +216,10 @@ public final class RunView implements AutoCloseable {
 
     public FramePace pace() {
         return pace;
+    }
+
+    public Playback playback() {
+        return playback;
     }
 
     public TimeTravel travel() {
@@ -237,10 +238,9 @@ public final class RunView implements AutoCloseable {
 
     /// Completes when the next frame will take all events so far, also those of a second cluster.
     public CompletableFuture<Void> folded() {
-        RunView second = right();
-        return second == null
+        return right == null
                 ? pulse.folded()
-                : CompletableFuture.allOf(pulse.folded(), second.folded());
+                : CompletableFuture.allOf(pulse.folded(), right.folded());
     }
 
     /// Updates the view once a frame from now on.
@@ -254,37 +254,34 @@ public final class RunView implements AutoCloseable {
     /// @param origin the fork that starts this run; null for none
     public void attach(EventHub hub, Branch.@Nullable Origin origin) {
         dropRight();
-        pulse.attach(hub, origin);
+        travel.begin(origin);
+        pulse.attach(hub, travel.recording());
     }
 
     /// Also follows a second cluster with the same time, until another run is shown. Call it after
     /// [#attach].
     public void attachRight(EventHub hub) {
-        RunView second = right == null ? new RunView(commands, pace) : right;
-        right = second;
-        hasRight = true;
-        second.attach(hub, null);
-        second.start();
+        right = new SecondCluster(hub, playback, commands);
+        playback.openRight(right.source());
     }
 
     private void dropRight() {
-        if (right != null && hasRight) {
-            // Releases its recording.
-            right.attach(new EventHub(), null);
+        if (right != null) {
             right.stop();
-            right.listener = null;
+            commands.run(right.recording()::close);
         }
-        hasRight = false;
+        right = null;
+        beside = null;
+        playback.openRight(null);
         if (sides != null) {
             sides = null;
-            layout.flow().setRight(null);
             choosePicture();
         }
     }
 
-    /// The view of the second cluster; null for none.
-    public @Nullable RunView right() {
-        return hasRight ? right : null;
+    /// The second cluster; null for none.
+    public @Nullable SecondCluster right() {
+        return right;
     }
 
     /// The records of the shown moment.
@@ -319,141 +316,86 @@ public final class RunView implements AutoCloseable {
         changeRun();
     }
 
-    /// Shows a snapshot.
+    /// Shows a state at once, in a view that has no run of its own.
     ///
     /// @param nowMs the engine's time
     public void show(Snapshot snapshot, long nowMs) {
-        watched.set(snapshot.isWatched() || travel.isWatching());
-        model.showFaults(travel.faults());
-        if (continues(snapshot, nowMs)) {
-            travel.episodes().take(snapshot, nowMs);
-        } else {
-            travel.episodes().jumpTo(snapshot, nowMs);
-        }
-        wasPast = travel.isPast();
-        showPicture(snapshot, nowMs);
+        playback.take(snapshot, nowMs, 0);
+        playback.settle();
+        renew();
     }
 
-    /// Whether the snapshot follows the previous one without a jump in time, so that its episodes
-    /// can be played.
-    private boolean continues(Snapshot next, long nowMs) {
-        long events = next.counters().events();
-        if (hasRight
-                || model.snapshot().nodes().isEmpty()
-                || travel.isPast() != wasPast
-                || events < model.snapshot().counters().events()
-                || (events > travel.recording().size() && !isFilmed)) {
-            return false;
-        }
-        if (travel.isPast()) {
-            return travel.player().isPlaying()
-                    ? !travel.player().isReplaying()
-                    : nowMs == model.nowMs();
-        }
-        // While the user steps through the time, each step is shown as it is.
-        return !isShown
-                || !next.traffic().paused()
-                || travel.episodes().phase().isPresent()
-                || travel.episodes().isBehind();
+    /// Shows the playback's state again, as after a command or a change of language.
+    public void renew() {
+        show(playback.renew());
+        move(drawn);
     }
 
-    /// Shows the moment of the episode player on the stage, and updates the model.
-    ///
-    /// @param newest the newest snapshot; the stage is behind it during an episode
-    private void showPicture(Snapshot newest, long nowMs) {
-        LatePicture.Moment late = travel.episodes().shown();
-        picture = late;
-        var _ = layout.setPhase(travel.episodes().phase().orElse(null));
-        stage.show(late.snapshot(), late.nowMs());
-        model.show(newest, moment.take(), nowMs, late.nowMs());
+    /// Advances the playback and the stage by one frame. Call it directly only with your own frame
+    /// clock, after [#stop].
+    @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
+    public void frame(long pulseMs) {
+        if (right != null) {
+            playback.takeRight(right.now());
+        }
+        Frame next = playback.step(pulseMs);
+        model.frame(pulseMs);
+        if (!next.hasStateOf(drawn) || playback.newest().snapshot() != model.snapshot()) {
+            show(next);
+        }
+        move(next);
+        stage.frame(next.frameMs());
+        if (beside != null) {
+            beside.frame(pulseMs);
+        }
         if (listener != null) {
-            listener.onSnapshot(newest, nowMs);
+            listener.onFrame(pulseMs);
         }
     }
 
-    /// Makes the episode player read its moments synchronously from this run. Only for a caller
-    /// with its own frame clock.
-    public void film(RecordedRun run) {
-        isFilmed = true;
-        travel.episodes()
-                .setReader(
-                        (ms, min, max) -> CompletableFuture.completedFuture(run.at(ms, min, max)));
+    private void show(Frame next) {
+        Moment newest = playback.newest();
+        drawn = next;
+        watched.set(newest.snapshot().isWatched() || travel.isWatching());
+        model.showFaults(travel.faults());
+        stage.show(next.snapshot(), next.nowMs());
+        model.show(newest.snapshot(), next.snapshot(), newest.nowMs(), next.nowMs());
+        if (listener != null) {
+            listener.onSnapshot(newest.snapshot(), newest.nowMs());
+        }
     }
 
-    /// @param isHeld whether the picture of an episode stands still
-    public void holdEpisodes(boolean isHeld) {
-        holdsEpisodes = isHeld;
+    private void move(Frame next) {
+        boolean movesRight = sides != null && next.right() != null && sides.showRight(next.right());
+        if (layout.show(next) || movesRight) {
+            stage.redraw();
+        }
     }
 
     /// The present point of the running run, to return to it. Empty without a live run, and when
     /// its recording is full.
     public Optional<RunSpan.Mark> mark() {
         pulse.catchUp();
-        RunView second = right();
+        SecondCluster second = right;
         return second == null
                 ? travel.mark()
-                : travel.mark().flatMap(own -> second.mark().map(own::with));
-    }
-
-    /// Shows a moment from [TimeTravel#read] at once.
-    ///
-    /// @param faults the lasting faults that were active then
-    /// @param nowMs the engine's time
-    public void showPast(RecordedMoment moment, List<Fault> faults, long nowMs) {
-        travel.showPast(moment, faults);
-        show(moment.snapshot(), nowMs);
-    }
-
-    /// Shows the present of the running run at once.
-    public void showPresent() {
-        RunView second = right();
-        if (second != null) {
-            second.showPresent();
-        }
-        travel.goLive();
-        show(now(), travel.mark().map(RunSpan.Mark::ms).orElse(now().atMs()));
-    }
-
-    /// Advances the players and the stage by one frame. Call it directly only with your own frame
-    /// clock, after [#stop].
-    public void frame(long frameMs) {
-        travel.player().frame(frameMs);
-        travel.episodes().frame(frameMs, holdsEpisodes);
-        if (layout.setPhase(travel.episodes().phase().orElse(null))) {
-            stage.redraw();
-        }
-        model.frame(frameMs);
-        stage.frame(frameMs);
-        moment.frame(frameMs);
-        if (listener != null) {
-            listener.onFrame(frameMs);
-        }
-    }
-
-    /// Updates the model when the stage's moment has changed, which also happens between two
-    /// snapshots.
-    @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
-    private void followStage() {
-        if (travel.episodes().shown() != picture) {
-            showPicture(model.snapshot(), model.nowMs());
-        }
-        Snapshot drawn = moment.take();
-        if (drawn != model.moment()) {
-            model.show(model.snapshot(), drawn, model.nowMs(), travel.episodes().shown().nowMs());
-            if (listener != null) {
-                listener.onMoment();
-            }
-        }
+                : travel.mark().flatMap(own -> second.mark().map(own::withRight));
     }
 
     private void tick() {
-        if (listener != null) {
+        if (listener != null && (playback.isPast() || playback.frame().behindMs() > 0)) {
             listener.onTick();
         }
     }
 
     private void changeRun() {
         model.changeRun();
+        pulse.repeat();
+        if (right != null) {
+            // An earlier run has only the recording of its left cluster.
+            boolean isRunning = travel.branches().shown() == travel.branches().running();
+            playback.openRight(isRunning ? right.source() : null);
+        }
         if (sides != null) {
             choosePicture();
         }
@@ -466,14 +408,15 @@ public final class RunView implements AutoCloseable {
     public TimeBar.State time(List<RunSlider.TroubleSpan> troubles, List<RunSlider.Mark> news) {
         FrameTraffic traffic = pulse.now().traffic();
         Recording recording = travel.recording();
-        long lastMs = Math.max(recording.lastMs(), model.nowMs());
+        Frame frame = playback.frame();
+        long lastMs = Math.max(recording.lastMs(), frame.nowMs() + frame.behindMs());
         long firstMs = recording.size() == 0 ? lastMs : recording.firstMs();
-        long shownMs = travel.pastMs().orElse(lastMs);
+        long shownMs = travel.pastMs().orElse(lastMs - frame.behindMs());
         return new TimeBar.State(
                 traffic.paused(),
                 traffic.slowdown(),
                 travel.isPast(),
-                travel.player().isPlaying(),
+                playback.isPlaying(),
                 travel.isOver(),
                 firstMs,
                 travel.isPast() ? recording.lastMs() : lastMs,
@@ -518,7 +461,7 @@ public final class RunView implements AutoCloseable {
         stop();
         travel.close();
         if (right != null) {
-            right.close();
+            right.recording().close();
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.run;
 
 import dev.vitrine.lesson.Action;
-import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.picture.sides.SidesLayout;
@@ -11,16 +10,14 @@ import dev.vitrine.run.player.RightSide;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 
-/// Shows the second cluster of free play on the stage of the first, at the same moment. On the
-/// JavaFX thread.
-final class SecondStage implements RunView.Listener {
+/// Compares the two clusters of free play, for the table below their stages. On the JavaFX thread.
+final class SecondStage {
     /// How often the present states are compared, in the pulse's time.
     private static final long COMPARE_MS = 100;
 
     private final RunView left;
-    private final RunView right;
+    private final SecondCluster right;
     private final Session session;
     private final SideHistory history;
     private final SidesLayout layout;
@@ -29,10 +26,9 @@ final class SecondStage implements RunView.Listener {
     /// because its counts in the two clusters still differ.
     private final Map<String, Double> rates = new HashMap<>();
 
-    private OptionalLong pastMs = OptionalLong.empty();
     private long compareAtMs = Long.MIN_VALUE;
 
-    SecondStage(RunView left, RunView right, Session session, RightSide side) {
+    SecondStage(RunView left, SecondCluster right, Session session, RightSide side) {
         this.left = left;
         this.right = right;
         this.session = session;
@@ -61,33 +57,13 @@ final class SecondStage implements RunView.Listener {
         }
     }
 
-    @Override
-    public void onFrame(long frameMs) {
-        OptionalLong wanted = left.travel().pastMs();
-        if (!wanted.equals(pastMs)) {
-            pastMs = wanted;
-            wanted.ifPresentOrElse(right.travel()::goTo, right.travel()::goLive);
-        }
+    /// @param frameMs the pulse's time
+    void frame(long frameMs) {
         // A replay skips time, so there a short difference would seem to last.
         if (frameMs >= compareAtMs && !session.isReplaying()) {
             compareAtMs = frameMs + COMPARE_MS;
             actionsOfUser().forEach(each -> takeRate(each.action()));
-            history.observe(left.newest(), right.newest());
+            history.observe(left.newest(), right.now());
         }
     }
-
-    @Override
-    public void onSnapshot(Snapshot snapshot, long nowMs) {
-        if (pastMs.isEmpty()) {
-            session.observeRight(snapshot);
-        }
-        layout.showRight(snapshot);
-        left.stage().redraw();
-    }
-
-    @Override
-    public void onTick() {}
-
-    @Override
-    public void onAnotherRun() {}
 }

@@ -2,60 +2,51 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.workload.ReceivedRecord;
+import dev.vitrine.cluster.workload.ledger.ReadRun;
 import dev.vitrine.model.fault.Fault;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
+import dev.vitrine.picture.playback.Playback;
+import dev.vitrine.picture.playback.Source;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.run.Run;
 import dev.vitrine.run.RunData;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.WatchedRun;
 import dev.vitrine.ui.common.Commands;
-import dev.vitrine.ui.model.Futures;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 
-/// Decides which moment of the run the window shows: the current state or the past. Recording
-/// continues while the past is shown. All methods are for the JavaFX thread.
+/// Gives the playback the run to show: the current one, an earlier branch of a fork, or a file. It
+/// reads the data of the shown moment for the panels. All methods are for the JavaFX thread.
 public final class TimeTravel implements AutoCloseable {
     private final Commands commands;
     private final Runnable onAnotherRun;
     private final Branches branches;
-    private final PastPlayer player = new PastPlayer(this);
-    private final EpisodePlayer episodes = new EpisodePlayer(this::readLate);
-
-    /// The recording of the shown run. New events go to the recording of the current run, which may
-    /// be another one.
-    private Recording recording;
-
-    /// The shown moment of the past; null for the current state.
-    private @Nullable RecordedMoment shown;
-
-    /// The requested moment. It is shown as soon as it is computed.
-    private long wantedMs;
-
-    private boolean past;
+    private final Playback playback;
 
     /// The current run; null while its cluster starts.
     private @Nullable Run run;
 
-    /// The faults of a moment that [#showPast] shows; otherwise empty.
-    private List<Fault> pastFaults = List.of();
-
-    private boolean working;
-    private boolean hasNewMoment;
-
-    /// @param onAnotherRun called when another run is shown
+    /// @param onAnotherRun called when the playback has opened another run
     TimeTravel(Commands commands, Runnable onAnotherRun) {
         this.commands = commands;
         this.onAnotherRun = onAnotherRun;
         this.branches = new Branches(ended -> commands.run(ended::close));
-        this.recording = branches.shown().recording();
+        this.playback = new Playback(source());
+    }
+
+    private Source source() {
+        boolean isLive = !isOver() && branches.shown() == branches.running();
+        return new Source(recording(), commands::ask, isLive ? this::readsSince : null);
+    }
+
+    private List<ReadRun> readsSince(String consumer, long count) {
+        return run == null ? List.of() : run.latest().readsSince(consumer, count);
     }
 
     /// Starts another run.
@@ -63,9 +54,8 @@ public final class TimeTravel implements AutoCloseable {
     /// @param origin the fork that starts this run; null for none
     void begin(Branch.@Nullable Origin origin) {
         branches.begin(new Recording(), origin);
-        episodes.reset();
         run = null;
-        goLive();
+        playback.open(source());
     }
 
     /// Shows a recorded run at its end, or the live run that [#begin] has announced. Call it before
@@ -81,9 +71,7 @@ public final class TimeTravel implements AutoCloseable {
             case WatchedRun _ -> {}
             case RecordedRun(Recording recorded) -> {
                 branches.begin(recorded, null);
-                episodes.reset();
-                recording = recorded;
-                goTo(recorded.lastMs());
+                playback.open(source());
             }
         }
     }
@@ -91,6 +79,7 @@ public final class TimeTravel implements AutoCloseable {
     /// The logs, the ledger and the frames of the shown moment, live or past. Empty while a cluster
     /// starts or the first moment of a file is computed.
     public Optional<RunData> data() {
+        RecordedMoment shown = shown();
         if (shown != null) {
             return Optional.of(shown);
         }
@@ -99,7 +88,7 @@ public final class TimeTravel implements AutoCloseable {
 
     /// The present of the shown run while its past is shown. Empty if that run has ended.
     public Optional<RunData> present() {
-        return shown != null
+        return shown() != null
                         && run instanceof LiveRun live
                         && branches.shown() == branches.running()
                 ? Optional.of(live.latest())
@@ -108,7 +97,9 @@ public final class TimeTravel implements AutoCloseable {
 
     /// As [RunData#faults], for the shown moment.
     List<Fault> faults() {
-        return shown != null ? pastFaults : data().map(RunData::faults).orElse(List.of());
+        return shown() != null
+                ? playback.pastFaults()
+                : data().map(RunData::faults).orElse(List.of());
     }
 
     /// As [RunData#received]. The consumers of the live run answer for its past moments too. Empty
@@ -129,24 +120,6 @@ public final class TimeTravel implements AutoCloseable {
         return Optional.of(new RunSpan.Mark(nowMs, of.size(), live.latest().faults()));
     }
 
-    /// Computes the moments of a span of the running run.
-    ///
-    /// @return completes on the JavaFX thread
-    public CompletableFuture<List<RecordedMoment>> read(RunSpan span) {
-        Recording of = branches.running().recording();
-        return commands.ask(() -> span.read(of));
-    }
-
-    /// Goes to a moment from [#read] at once. The caller draws it.
-    void showPast(RecordedMoment moment, List<Fault> faults) {
-        goLive();
-        past = true;
-        shown = moment;
-        wantedMs = moment.ms();
-        pastFaults = faults;
-        hasNewMoment = false;
-    }
-
     /// Shows another run at its end, or the current state of the current run.
     public void look(int number) {
         Branch found = branches.find(number);
@@ -154,35 +127,23 @@ public final class TimeTravel implements AutoCloseable {
             goLive();
         } else if (found != null) {
             turnTo(found);
-            goTo(recording.lastMs());
         }
     }
 
     private void turnTo(Branch branch) {
         branches.show(branch);
-        episodes.reset();
-        recording = branch.recording();
+        playback.open(source());
         onAnotherRun.run();
     }
 
-    public PastPlayer player() {
-        return player;
-    }
-
-    /// The player of episodes. While it plays one, the stage shows an earlier moment than the
-    /// newest.
-    public EpisodePlayer episodes() {
-        return episodes;
-    }
-
-    private CompletableFuture<RecordedMoment> readLate(long ms, long eventsMin, long eventsMax) {
-        RecordedRun of = new RecordedRun(recording);
-        return commands.ask(() -> of.at(ms, eventsMin, eventsMax));
+    /// Plays the shown run.
+    public Playback playback() {
+        return playback;
     }
 
     /// The ledger of the moment on the screen, which is late during an episode.
     public Optional<RunData> shownLedger() {
-        return Optional.<RunData>ofNullable(episodes.shown().recorded()).or(this::data);
+        return Optional.<RunData>ofNullable(playback.frame().moment().recorded()).or(this::data);
     }
 
     public Branches branches() {
@@ -198,86 +159,37 @@ public final class TimeTravel implements AutoCloseable {
         return run instanceof RecordedRun;
     }
 
+    /// The recording of the shown run. New events go to that of the current run, which may be
+    /// another one.
     public Recording recording() {
-        return recording;
+        return branches.shown().recording();
     }
 
     public boolean isPast() {
-        return past;
+        return playback.isPast();
     }
 
-    /// Shows the run at a time, limited to its first and last event. A live run without events has
-    /// no past.
+    /// As [Playback#goTo].
     public void goTo(long ms) {
-        if (recording.size() == 0 && !isOver() && branches.shown() == branches.running()) {
-            return;
-        }
-        long first = recording.firstMs();
-        wantedMs = Math.clamp(ms, first, Math.max(first, recording.lastMs()));
-        past = true;
-        pastFaults = List.of();
-        if (!working) {
-            computeWantedMoment();
-        }
+        playback.goTo(ms);
     }
 
-    /// Moves the shown moment by this duration; a negative value goes back.
-    public void goBy(long ms) {
-        goTo(pastMs().orElse(recording.lastMs()) + ms);
-    }
-
+    /// Shows the present of the current run.
     public void goLive() {
         if (branches.shown() != branches.running()) {
             turnTo(branches.running());
         }
-        recording = branches.running().recording();
-        past = isOver();
-        if (!past) {
-            shown = null;
-        }
-    }
-
-    /// Computes the requested moment. If another one is requested meanwhile, computes that next.
-    private void computeWantedMoment() {
-        working = true;
-        long ms = wantedMs;
-        Recording of = recording;
-        Futures.whenDone(
-                commands.ask(() -> new RecordedRun(of).at(ms)),
-                (found, failure) -> {
-                    working = false;
-                    if (past && of != recording) {
-                        computeWantedMoment();
-                        return;
-                    }
-                    if (!past) {
-                        return;
-                    }
-                    if (found != null) {
-                        shown = found;
-                        hasNewMoment = true;
-                    }
-                    if (wantedMs != ms && failure == null) {
-                        computeWantedMoment();
-                    }
-                });
-    }
-
-    /// Takes the newly computed moment; null if there is none since the last call.
-    @Nullable RecordedMoment takeComputedMoment() {
-        RecordedMoment next = hasNewMoment ? shown : null;
-        hasNewMoment = false;
-        return next;
+        playback.goLive();
     }
 
     /// The shown moment of the past; null for the current state.
     public @Nullable RecordedMoment shown() {
-        return shown;
+        return playback.isPast() ? playback.frame().moment().recorded() : null;
     }
 
     /// The requested moment of the past, which the shown one follows; empty for the current state.
     public OptionalLong pastMs() {
-        return past ? OptionalLong.of(wantedMs) : OptionalLong.empty();
+        return playback.pastMs();
     }
 
     @Override

@@ -15,14 +15,14 @@ import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.playback.Clip;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.run.RunData;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.run.player.RightSide;
 import dev.vitrine.run.player.SnapshotFeed;
-import dev.vitrine.ui.run.RunSpan;
-import dev.vitrine.ui.run.StepReplay;
 
 import org.jspecify.annotations.Nullable;
 
@@ -179,10 +179,11 @@ public final class LiveLesson implements PlayedLesson {
     }
 
     @Override
-    public StepReplay.Moments moments(RunSpan span) {
-        return new StepReplay.Moments(
-                span.read(recorded(left).recording()),
-                sides == null ? List.of() : span.onRight().read(recorded(right).recording()));
+    public Clip clip(RunSpan span) {
+        return Clip.ofStep(
+                recorded(left).recording(),
+                sides == null ? null : recorded(right).recording(),
+                span);
     }
 
     @Override

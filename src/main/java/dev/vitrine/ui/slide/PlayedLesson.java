@@ -7,12 +7,12 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.playback.Clip;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.run.RunData;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.run.RunSpan;
-import dev.vitrine.ui.run.StepReplay;
 
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +61,8 @@ public interface PlayedLesson extends AutoCloseable {
     /// the next picture.
     RunSpan.Mark markOf(State shown);
 
-    /// The moments from one mark to another, both included.
-    StepReplay.Moments moments(RunSpan span);
+    /// The step from one mark to another.
+    Clip clip(RunSpan span);
 
     /// The present values of a challenge's settings.
     Map<String, String> valuesOf(ChallengeSettings settings);

@@ -13,12 +13,12 @@ import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.expression.TextWithValues;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.playback.Clip;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.picture.sides.SidesLayout;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.run.RunSpan;
-import dev.vitrine.ui.run.StepReplay;
 
 import org.jspecify.annotations.Nullable;
 
@@ -164,9 +164,9 @@ public final class PlayedSteps implements AutoCloseable {
         return Collections.unmodifiableList(results);
     }
 
-    /// The moments from one state to another, both included.
-    StepReplay.Moments moments(RunSpan span) {
-        return Objects.requireNonNull(run).moments(span);
+    /// The step from one state to another.
+    Clip clip(RunSpan span) {
+        return Objects.requireNonNull(run).clip(span);
     }
 
     /// Gives a layout the records that the consumers have received.

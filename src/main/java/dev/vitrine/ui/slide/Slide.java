@@ -9,9 +9,13 @@ import dev.vitrine.cluster.live.files.WholeFile;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.playback.Direction;
+import dev.vitrine.picture.playback.EpisodePaces;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.support.failure.UserFacingException;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.HeadlessDrawing;
@@ -19,8 +23,6 @@ import dev.vitrine.ui.draw.OffscreenRenderer;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.draw.SvgPainter;
 import dev.vitrine.ui.film.GifFilm;
-import dev.vitrine.ui.run.RunSpan;
-import dev.vitrine.ui.run.StepReplay;
 import dev.vitrine.ui.theme.Theme;
 
 import java.awt.image.BufferedImage;
@@ -29,6 +31,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 
 /// Exports the stage of one step as a picture or an animation, in the light theme. Not for the
@@ -124,24 +127,23 @@ public record Slide(PlayedSteps played, Lesson lesson, int index) {
     private void film(double height, OutputStream out) throws IOException {
         PlayedSteps.Result step = played.results().get(index);
         RunSpan span = new RunSpan(step.before().mark(), step.after().mark());
-        StepReplay.Moments moments = played.moments(span);
+
         StepPicture picture = HeadlessDrawing.of(this::picture);
         OffscreenRenderer renderer =
                 HeadlessDrawing.of(
                         () -> new OffscreenRenderer(picture, null, Theme.LIGHT, WIDTH, height, 1));
-        StepReplay replay = HeadlessDrawing.of(() -> picture.replay(span, moments));
-        HeadlessDrawing.run(() -> {
-            replay.measure(1);
-            replay.goTo(0, 0);
-        });
+        Iterator<Frame> frames =
+                played.clip(span)
+                        .frames(Direction.ofStep(lesson, index), new EpisodePaces(), FRAME_MS)
+                        .iterator();
         try (GifFilm film = new GifFilm(out, FRAME_MS)) {
-            boolean goesOn = !span.isEmpty();
-            for (long ms = 0; goesOn; ms += FRAME_MS) {
-                long frameMs = ms;
-                goesOn = HeadlessDrawing.of(() -> replay.advance(frameMs) < 1);
+            while (frames.hasNext()) {
+                Frame frame = frames.next();
                 film.add(
-                        HeadlessDrawing.of(
-                                () -> Picture.pixels(renderer.frame(Snapshot.EMPTY, frameMs))));
+                        HeadlessDrawing.of(() -> {
+                            picture.show(frame);
+                            return Picture.pixels(renderer.frame(Snapshot.EMPTY, frame.frameMs()));
+                        }));
             }
             BufferedImage result = still(height, 1);
             for (int i = 0; i < RESULT_FRAMES; i++) {

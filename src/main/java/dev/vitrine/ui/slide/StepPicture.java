@@ -8,6 +8,8 @@ import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.playback.Clip;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.scene.StageAnswers;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StepNeeds;
@@ -21,14 +23,15 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.sides.SidesLayout;
 import dev.vitrine.run.RecordedMoment;
-import dev.vitrine.ui.run.RunSpan;
-import dev.vitrine.ui.run.StepReplay;
+import dev.vitrine.run.RecordedRun;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.ui.run.StillRecords;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -58,9 +61,13 @@ public final class StepPicture implements DrawingSource {
         this.isResult = isResult;
         look = result.look();
         state = isResult ? result.after() : result.before();
-        StepReplay.Moments moments = played.moments(new RunSpan(state.mark(), state.mark()));
-        left = moments.left().getLast();
-        right = moments.right().isEmpty() ? left : moments.right().getLast();
+        RunSpan.Mark mark = state.mark();
+        Clip clip = played.clip(new RunSpan(mark, mark));
+        left = new RecordedRun(clip.left()).at(mark.ms(), mark.events());
+        right =
+                clip.right() == null
+                        ? left
+                        : new RecordedRun(clip.right()).at(mark.ms(), mark.rightEvents());
         shown = state.left();
         nowMs = StillSnapshots.laterMs(shown);
         layout.setContents(StillRecords.of(() -> left));
@@ -108,21 +115,16 @@ public final class StepPicture implements DrawingSource {
         return layout.options().references();
     }
 
-    /// From now on the picture shows the moments of a replay.
-    StepReplay replay(RunSpan span, StepReplay.Moments moments) {
-        return new StepReplay(
-                span,
-                moments,
-                (onLeft, onRight, _, atMs) -> {
-                    left = onLeft;
-                    shown = onLeft.snapshot();
-                    nowMs = Math.max(atMs, shown.atMs());
-                    if (sides != null && onRight != null) {
-                        right = onRight;
-                        sides.showRight(onRight.snapshot());
-                    }
-                },
-                layout.flow());
+    /// From now on the picture shows this frame of a clip.
+    void show(Frame frame) {
+        left = Objects.requireNonNull(frame.moment().recorded());
+        shown = frame.snapshot();
+        nowMs = frame.nowMs();
+        var _ = layout.show(frame);
+        if (sides != null && frame.right() != null) {
+            right = Objects.requireNonNull(frame.right().moment().recorded());
+            var _ = sides.showRight(frame.right());
+        }
     }
 
     @Override

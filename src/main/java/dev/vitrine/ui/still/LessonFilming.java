@@ -11,11 +11,13 @@ import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.playback.Direction;
+import dev.vitrine.picture.playback.EpisodePaces;
 import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.run.RunSpan;
-import dev.vitrine.ui.run.StepReplay;
+import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.LessonPage;
@@ -41,6 +43,7 @@ public class LessonFilming extends StillLesson {
 
     private final LessonPage page;
     private final LessonFrames frames;
+    private final EpisodePaces paces = new EpisodePaces();
 
     /// The outputs of a diagnosis's commands, by the texts of their buttons.
     private final Map<String, List<CommandOutput>> outputs = new LinkedHashMap<>();
@@ -138,9 +141,7 @@ public class LessonFilming extends StillLesson {
                 film(new RunSpan(before, now), format);
             }
             HeadlessDrawing.run(() -> frames.show(state.left(), state.right()));
-            if (!hasActed) {
-                HeadlessDrawing.run(window().layout()::forgetCause);
-            }
+
             for (int i = 0; before != null && i < LAYOUT_FRAMES; i++) {
                 addFrame(format, HeadlessDrawing.of(frames::next));
             }
@@ -148,14 +149,18 @@ public class LessonFilming extends StillLesson {
     }
 
     void film(RunSpan span, PageFormat format) {
-        StepReplay.Moments moments = played.moments(span);
-        StepReplay replay = HeadlessDrawing.of(() -> frames.replay(span, moments));
-        if (format == PageFormat.NARROW) {
-            var _ = HeadlessDrawing.of(() -> frames.still(format));
-        }
-        while (HeadlessDrawing.of(() -> frames.advance(replay))) {
-            addFrame(format, HeadlessDrawing.of(frames::next));
-        }
+        Direction direction =
+                HeadlessDrawing.of(() -> window().layout().director().ofLessonView(true, 1));
+        HeadlessDrawing.run(frames::beginClip);
+        played.clip(span)
+                .frames(direction, paces, RunPart.FRAME_MS)
+                .forEach(frame -> {
+                    HeadlessDrawing.run(() -> frames.show(frame));
+                    if (frame.frameMs() == 0 && format == PageFormat.NARROW) {
+                        var _ = HeadlessDrawing.of(() -> frames.still(format));
+                    }
+                    addFrame(format, HeadlessDrawing.of(frames::next));
+                });
     }
 
     void addFrame(PageFormat format, Drawing frame) {

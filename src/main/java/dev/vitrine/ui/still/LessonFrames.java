@@ -2,16 +2,14 @@ package dev.vitrine.ui.still;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.shapes.Drawing;
-import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RunData;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.film.RunPart;
-import dev.vitrine.ui.run.RunSpan;
-import dev.vitrine.ui.run.StepReplay;
 import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.slide.StillSnapshots;
@@ -20,6 +18,7 @@ import dev.vitrine.ui.web.PageFormat;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -31,6 +30,7 @@ final class LessonFrames {
     private final ReceivedRecords received;
     private final Side left;
     private final @Nullable Side right;
+    private Frame shown = Frame.EMPTY;
     private long frameMs;
     private PageFormat format = PageFormat.WIDE;
 
@@ -52,9 +52,9 @@ final class LessonFrames {
             return StillRecords.of(() -> replayed);
         }
 
-        Snapshot show(RecordedMoment moment) {
-            replayed = moment;
-            return StillSnapshots.withClients(moment.snapshot(), clients);
+        Frame show(Frame frame) {
+            replayed = Objects.requireNonNull(frame.moment().recorded());
+            return frame.with(StillSnapshots.withClients(frame.snapshot(), clients));
         }
     }
 
@@ -67,30 +67,27 @@ final class LessonFrames {
 
     /// Shows the present state.
     void show(Snapshot snapshot, Snapshot onRight) {
-        layout.flow().reset();
+
         readFrom(side -> side.present);
         left.clients = snapshot.clients().stream().filter(ClientView::inApp).toList();
         if (right != null) {
             right.clients = onRight.clients().stream().filter(ClientView::inApp).toList();
         }
         layout.showRight(onRight);
-        layout.show(snapshot, StillSnapshots.laterMs(snapshot));
+        shown = Frame.still(snapshot, StillSnapshots.laterMs(snapshot));
+        layout.show(shown);
     }
 
-    /// Begins the replay of a step, as *Show that again* does.
-    StepReplay replay(RunSpan span, StepReplay.Moments moments) {
+    /// Reads the records from the frames of a clip from now on.
+    void beginClip() {
         readFrom(Side::past);
-        StepReplay.Screen screen =
-                (onLeft, onRight, _, nowMs) -> {
-                    if (right != null && onRight != null) {
-                        layout.showRight(right.show(onRight));
-                    }
-                    layout.show(left.show(onLeft), nowMs);
-                };
-        StepReplay replay = new StepReplay(span, moments, screen, layout.flow());
-        replay.measure(1);
-        replay.goTo(0, frameMs);
-        return replay;
+    }
+
+    /// Shows a frame of a clip in the next drawing.
+    void show(Frame frame) {
+        Frame onRight = right == null || frame.right() == null ? null : right.show(frame.right());
+        shown = left.show(frame).withRight(onRight);
+        layout.show(shown.at(shown.frameMs(), frameMs));
     }
 
     private void readFrom(Function<Side, RecordContents> contents) {
@@ -98,13 +95,6 @@ final class LessonFrames {
         if (right != null) {
             layout.setRightRecords(contents.apply(right));
         }
-    }
-
-    /// Moves a replay to the next frame.
-    ///
-    /// @return whether it goes on after that frame
-    boolean advance(StepReplay replay) {
-        return replay.advance(frameMs + RunPart.FRAME_MS) < 1;
     }
 
     /// Advances the time by one frame, and draws that frame.
@@ -126,7 +116,7 @@ final class LessonFrames {
     }
 
     private Drawing draw(double travelMs) {
-        layout.frame(frameMs);
+        layout.frame(shown.at(shown.frameMs(), frameMs));
         layout.stage().setTravelMs(travelMs);
         return StillRecords.settled(
                 () -> layout.stage().drawingAt(format.width(), format.height(right != null)));

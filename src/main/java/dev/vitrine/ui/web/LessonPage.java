@@ -83,7 +83,7 @@ public final class LessonPage {
                                 format == PageFormat.NARROW
                                         ? withoutIdleButtons(drawing)
                                         : drawing),
-                        model.causeProperty().get());
+                        model.spokenProperty().get().text());
         equalFrames = !shots.isEmpty() && shots.getLast().equals(shot) ? equalFrames + 1 : 0;
         if (equalFrames < EQUAL_FRAMES_MAX) {
             shots.add(shot);
@@ -196,7 +196,7 @@ public final class LessonPage {
                         frames.add(closeUps),
                         closeUps.drawing(),
                         closeUps.parts().stream().map(CloseUps.Part::to).toList()),
-                model.causeProperty().get(),
+                model.spokenProperty().get().text(),
                 StepText.of(model, lesson, named(wide)),
                 description.get().lines().toList());
     }

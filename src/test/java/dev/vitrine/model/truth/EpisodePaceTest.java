@@ -7,9 +7,11 @@ import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
-import dev.vitrine.picture.motion.episode.EpisodePlayer.SlowMotion;
-import dev.vitrine.run.RecordedRun;
+import dev.vitrine.picture.playback.Direction;
+import dev.vitrine.picture.playback.Frame;
+import dev.vitrine.picture.playback.Playback;
+import dev.vitrine.picture.playback.SlowMotion;
+import dev.vitrine.picture.playback.Source;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,9 +21,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 
 /// The picture of episodes is late, but it never falls further and further behind.
 @Tag("slow")
@@ -96,11 +98,9 @@ final class EpisodePaceTest {
     /// @param acts whether the user's actions reach the player
     private static Pace play(List<Event> events, SlowMotion slowMotion, boolean acts) {
         try (Recording recording = new Recording()) {
-            RecordedRun run = new RecordedRun(recording);
-            EpisodePlayer player =
-                    new EpisodePlayer((ms, min, max) ->
-                            CompletableFuture.completedFuture(run.at(ms, min, max)));
-            player.setScreen(_ -> true);
+            Playback player =
+                    new Playback(new Source(recording, Source.Reader.AT_ONCE, (_, _) -> List.of()));
+            player.setDirector(() -> Direction.FREE_PLAY);
             player.setSlowMotion(slowMotion);
             Projector projector = new Projector();
             Pace pace = new Pace(new ArrayList<>(), new TreeSet<>());
@@ -108,7 +108,7 @@ final class EpisodePaceTest {
             for (long nowMs = events.getFirst().atMs();
                     nowMs < events.getLast().atMs() + 2 * SLOW_MS_MAX;
                     nowMs += FRAME_MS) {
-                player.frame(nowMs, false);
+
                 for (; next < events.size() && events.get(next).atMs() <= nowMs; next++) {
                     if (acts && events.get(next) instanceof Event.ActionBegan) {
                         player.act();
@@ -117,9 +117,11 @@ final class EpisodePaceTest {
                     recording.add(events.get(next));
                     projector.apply(events.get(next));
                 }
-                player.take(projector.snapshot(), nowMs);
-                pace.lateMs.add(nowMs - player.shown().nowMs());
-                player.phase().ifPresent(shown -> pace.played.add(shown.episode().id()));
+                player.take(projector.snapshot(), nowMs, 0);
+                Frame frame = player.step(nowMs);
+                pace.lateMs.add(frame.behindMs());
+                Optional.ofNullable(frame.phase())
+                        .ifPresent(it -> pace.played.add(it.episode().id()));
             }
             return pace;
         }

@@ -6,6 +6,7 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.PlayedStage;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.motion.timing.FreePlayPace;
@@ -23,6 +24,7 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import java.util.Collections;
@@ -38,9 +40,11 @@ import java.util.stream.Stream;
 final class FreePlayGridTest extends GridLesson {
     private final StageLayout stage = Stages.detailed();
 
+    @AutoClose private final PlayedStage played = new PlayedStage(stage);
+
     private Drawing at(long frameMs, @Nullable Subject selection) {
         stage.setOnPress(_ -> false);
-        stage.setContents(records);
+        played.setContents(records);
         return next(frameMs, selection);
     }
 
@@ -58,7 +62,7 @@ final class FreePlayGridTest extends GridLesson {
                         List.of(),
                         Theme.LIGHT.palette(),
                         frameMs);
-        return Fx.on(() -> stage.draw(input, new FontMeasure()));
+        return Fx.on(() -> played.draw(input, new FontMeasure()));
     }
 
     private static Box box(Drawing drawing, String id) {
@@ -138,7 +142,7 @@ final class FreePlayGridTest extends GridLesson {
         Set<Long> repeats = new LinkedHashSet<>();
         for (long ms = 20; ms < 3_000; ms += 100) {
             var _ = at(ms, null);
-            Snapshot drawn = stage.drawnSnapshot();
+            Snapshot drawn = played.frame().snapshot();
             RecordTotals totals = drawn.diagnostics().totals();
             Snapshot.Produced shop = Objects.requireNonNull(drawnShop().produced());
             Snapshot.Consumed ann =
@@ -177,7 +181,7 @@ final class FreePlayGridTest extends GridLesson {
     }
 
     private Snapshot.ClientView drawnShop() {
-        return Objects.requireNonNull(stage.drawnSnapshot().client("shop"));
+        return Objects.requireNonNull(played.frame().snapshot().client("shop"));
     }
 
     @Test
@@ -225,8 +229,10 @@ final class FreePlayGridTest extends GridLesson {
         }
 
         assertThat(at(2_910, null).element("too-fast")).isNotNull();
-        assertThat(stage.flow().transfers()).isEmpty();
-        assertThat(stage.drawnSnapshot().topics()).isEqualTo(script.snapshot().topics());
+        assertThat(played.frame().transfers()).isEmpty();
+        // Under load, the drawn state changes four times a second.
+        var _ = at(3_160, null);
+        assertThat(played.frame().snapshot().topics()).isEqualTo(script.snapshot().topics());
     }
 
     @Test
@@ -299,6 +305,6 @@ final class FreePlayGridTest extends GridLesson {
         assertThat(box(at(1_000 + RecordFlow.TRAVEL_MS / 2, null), id).x())
                 .isLessThan(box(early, id).x());
         assertThat(at(2_000, null).element(id)).isNull();
-        assertThat(stage.flow().transfers()).isEmpty();
+        assertThat(played.frame().transfers()).isEmpty();
     }
 }

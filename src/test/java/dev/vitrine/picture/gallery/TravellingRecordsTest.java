@@ -9,10 +9,10 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.PlayedStage;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.motion.timing.RecordFlow;
-import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
@@ -28,6 +28,7 @@ import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.logs.StageRecords;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,8 @@ final class TravellingRecordsTest {
     private final ClusterScript script = new ClusterScript();
     private final StageLayout stage = Stages.detailed();
 
+    @AutoClose private final PlayedStage played = new PlayedStage(stage);
+
     @Test
     void recordHasItsNameBeforeTheLogShowsIt() {
         script.nodes(2);
@@ -61,7 +64,7 @@ final class TravellingRecordsTest {
         script.produced("shop", 3, 3, 0, 0);
         Snapshot after = script.snapshot();
         AtomicLong nanos = new AtomicLong();
-        stage.setContents(
+        played.setContents(
                 new StageRecords(
                         new CannedLogs(after, 0, Set.of(), -1),
                         () -> nanos.addAndGet(SECOND_NANOS)));
@@ -102,7 +105,7 @@ final class TravellingRecordsTest {
         Snapshot before = script.snapshot();
         script.ask("shop", 1, "Produce", "orders-0");
         List.of(1, 2).forEach(node -> script.append(node, "orders", 0, 2, 2, 0));
-        stage.setContents(new CannedRecords());
+        played.setContents(new CannedRecords());
         stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
         draw(before, 0);
         draw(script.snapshot(), 100);
@@ -133,7 +136,7 @@ final class TravellingRecordsTest {
 
         draw(script.snapshot(), 100);
 
-        assertThat(stage.flow().transfers())
+        assertThat(played.frame().transfers())
                 .extracting(way -> way.client() + " " + way.from() + " to " + way.to())
                 .containsExactly("shop 0 to 2", "app 2 to 3");
     }
@@ -158,7 +161,7 @@ final class TravellingRecordsTest {
 
         draw(script.snapshot(), 100);
 
-        assertThat(stage.flow().transfers())
+        assertThat(played.frame().transfers())
                 .filteredOn(way -> way.kind() == RecordFlow.Kind.ANSWER)
                 .extracting(RecordFlow.Transfer::node)
                 .containsExactly(2);
@@ -206,7 +209,7 @@ final class TravellingRecordsTest {
     }
 
     private long shownRows() {
-        return stage.drawnSnapshot().diagnostics().tables().getFirst().rows();
+        return played.frame().snapshot().diagnostics().tables().getFirst().rows();
     }
 
     @Test
@@ -225,15 +228,17 @@ final class TravellingRecordsTest {
         kitchenHasFetchedThreeOrders();
         draw(script.snapshot(), 0);
         script.consumed("ann", 3);
-        stage.flow().catchUpWhenDown(1);
+        played.playback().act();
         draw(script.snapshot(), 100);
-        assertThat(stage.flow().transfers()).hasSize(1);
+        assertThat(played.frame().transfers()).hasSize(1);
 
         script.end(1, Event.Ending.KILLED);
         Snapshot killed = script.snapshot();
 
-        assertThat(stage.flow().at(killed, RecordContents.NONE::readsSince, 200)).isSameAs(killed);
-        assertThat(stage.flow().transfers()).isEmpty();
+        draw(killed, 200);
+
+        assertThat(played.frame().snapshot()).isSameAs(killed);
+        assertThat(played.frame().transfers()).isEmpty();
     }
 
     @Test
@@ -242,14 +247,14 @@ final class TravellingRecordsTest {
         draw(script.snapshot(), 0);
         script.consumed("ann", 3);
         draw(script.snapshot(), 100);
-        long arrivesMs = stage.flow().transfers().getFirst().arrivesMs();
+        long arrivesMs = played.frame().transfers().getFirst().arrivesMs();
         script.end(1, Event.Ending.KILLED);
         Snapshot killed = script.snapshot();
 
-        assertThat(stage.flow().at(killed, RecordContents.NONE::readsSince, 200).nodes())
-                .allMatch(Snapshot.NodeView::isUp);
-        assertThat(stage.flow().at(killed, RecordContents.NONE::readsSince, arrivesMs).nodes())
-                .noneMatch(Snapshot.NodeView::isUp);
+        draw(killed, 200);
+        assertThat(played.frame().snapshot().nodes()).allMatch(Snapshot.NodeView::isUp);
+        draw(killed, arrivesMs);
+        assertThat(played.frame().snapshot().nodes()).noneMatch(Snapshot.NodeView::isUp);
     }
 
     /// The ledger knows the reads, but the consumer has not reported them yet.
@@ -263,7 +268,7 @@ final class TravellingRecordsTest {
         script.group(1, "kitchen", "classic", "Stable", 1, "range", members);
         script.ask("ann", 1, "Fetch", "orders-0");
         script.answer("ann", 1, "Fetch", "NONE");
-        stage.setContents(new CannedRecords().reads("kitchen", "ann", 3));
+        played.setContents(new CannedRecords().reads("kitchen", "ann", 3));
         stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
     }
 
@@ -300,7 +305,7 @@ final class TravellingRecordsTest {
     }
 
     private Snapshot.Lag lag() {
-        return stage.drawnSnapshot().groups().getFirst().lags().getFirst();
+        return played.frame().snapshot().groups().getFirst().lags().getFirst();
     }
 
     private static long ticks(Drawing drawing) {
@@ -335,6 +340,6 @@ final class TravellingRecordsTest {
                         List.of(),
                         Theme.LIGHT.palette(),
                         frameMs);
-        return Fx.on(() -> stage.draw(input, new FontMeasure()));
+        return Fx.on(() -> played.draw(input, new FontMeasure()));
     }
 }

@@ -19,14 +19,14 @@ import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.playback.Clip;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.run.RunData;
+import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.run.player.AnswerChecker;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Turn;
-import dev.vitrine.ui.run.RunSpan;
-import dev.vitrine.ui.run.StepReplay;
 
 import org.jspecify.annotations.Nullable;
 
@@ -372,10 +372,8 @@ public final class StoredLesson implements PlayedLesson {
     }
 
     @Override
-    public StepReplay.Moments moments(RunSpan span) {
-        return new StepReplay.Moments(
-                span.read(left.recording),
-                right == null ? List.of() : span.onRight().read(right.recording));
+    public Clip clip(RunSpan span) {
+        return Clip.ofStep(left.recording, right == null ? null : right.recording, span);
     }
 
     @Override

@@ -69,7 +69,6 @@ public final class FlowLayout implements DrawingSource {
 
     private boolean isWaiting;
 
-    private final HeldState held = new HeldState();
     private List<Program> coming = List.of();
 
     /// @param foot the height at the bottom left that stays free, for controls that lie over the
@@ -127,12 +126,7 @@ public final class FlowLayout implements DrawingSource {
 
     @Override
     public boolean isMoving() {
-        return isWaiting || held.isBehind();
-    }
-
-    @Override
-    public Snapshot drawnOf(Snapshot newest) {
-        return held.snapshot();
+        return isWaiting;
     }
 
     @Override
@@ -150,7 +144,7 @@ public final class FlowLayout implements DrawingSource {
                 input,
                 scene(input),
                 contents,
-                ample -> drawNow(ample, DescriptionLayout.LETTERS));
+                ample -> draw(ample, DescriptionLayout.LETTERS));
     }
 
     private static StageScene scene(DrawingInput input) {
@@ -159,10 +153,7 @@ public final class FlowLayout implements DrawingSource {
 
     @Override
     public Drawing draw(DrawingInput input, TextMeasure measure) {
-        return drawNow(held.take(input), measure);
-    }
 
-    private Drawing drawNow(DrawingInput input, TextMeasure measure) {
         DrawingBuilder drawing = new DrawingBuilder(measure);
         Placer placer = new Placer(drawing, new TakenPlaces(drawing));
         double height = draw(drawing, placer, input, scene(input));

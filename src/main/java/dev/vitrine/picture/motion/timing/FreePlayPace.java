@@ -1,7 +1,6 @@
 package dev.vitrine.picture.motion.timing;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.picture.shapes.DrawingInput;
 
 /// Decides whether records are animated in free play. Only the picture waits for them, never the
 /// cluster.
@@ -22,13 +21,9 @@ public final class FreePlayPace {
 
     /// Whether records are animated in this frame. Call it for each frame, because it detects jumps
     /// in time.
-    public boolean animatesRecords(DrawingInput input) {
-        Snapshot now = input.snapshot();
+    public boolean animatesRecords(Snapshot now) {
         boolean goesOn = lastMs <= now.atMs() && now.atMs() <= lastMs + STEP_MS_MAX;
         lastMs = now.atMs();
-        return goesOn
-                && !input.isStill()
-                && now.partitionsOfUsers().size() <= PARTITIONS_MAX
-                && !isTooFast(now);
+        return goesOn && now.partitionsOfUsers().size() <= PARTITIONS_MAX && !isTooFast(now);
     }
 }

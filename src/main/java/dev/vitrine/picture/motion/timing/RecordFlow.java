@@ -30,7 +30,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Delays a snapshot's changes, so that the picture shows each effect after its cause. In the
@@ -124,7 +123,8 @@ public final class RecordFlow {
             return to == other.from;
         }
 
-        private Transfer leavingAt(long ms) {
+        /// The same transfer at another time.
+        public Transfer leavingAt(long ms) {
             return new Transfer(
                     kind, id, from, to, client, node, source, ms, ms + arrivesMs - departsMs);
         }
@@ -163,8 +163,6 @@ public final class RecordFlow {
     private Snapshot shown = Snapshot.EMPTY;
     private long shownAtMs;
     private double times = 1;
-    private double slowMotion = 1;
-    private boolean showsGroupRequests;
 
     /// Whether the next new record is to be followed slowly. The next two fields identify the
     /// record that is followed now.
@@ -173,35 +171,9 @@ public final class RecordFlow {
     private @Nullable TopicPartition followed;
     private long followedOffset;
 
-    /// The broker that the student has just killed; -1 for none.
-    private int killed = -1;
-
-    /// The flow of a second cluster; null for none.
-    private @Nullable RecordFlow right;
-
-    /// Makes the flow of a second cluster keep the pace of this flow. The other flow gets its own
-    /// snapshots.
-    ///
-    /// @param other null for none
-    public void setRight(@Nullable RecordFlow other) {
-        right = other;
-        setSlowdown(times);
-    }
-
-    public @Nullable RecordFlow right() {
-        return right;
-    }
-
-    private void onRight(Consumer<RecordFlow> action) {
-        RecordFlow other = right;
-        if (other != null) {
-            action.accept(other);
-        }
-    }
-
     /// Forgets everything. The next snapshot is shown as it is.
     public void reset() {
-        onRight(RecordFlow::reset);
+
         ends.clear();
         highWatermarks.clear();
         acknowledged.clear();
@@ -217,19 +189,18 @@ public final class RecordFlow {
         seen = null;
         follows = false;
         followed = null;
-        killed = -1;
     }
 
-    /// Call it when the student kills a broker. As soon as the broker is down, the picture jumps to
-    /// the newest state, so that nothing travels over its broken wires.
-    public void catchUpWhenDown(int node) {
-        killed = node;
-        onRight(other -> other.catchUpWhenDown(node));
+    /// Shows the next snapshot as it is, so that nothing travels over the wires of a dead broker.
+    public void catchUp() {
+        transfers.clear();
+        piles.clear();
+        seen = null;
     }
 
     /// Follows the next new record slowly from its producer to the acknowledgement.
     public void followNextRecord() {
-        onRight(RecordFlow::followNextRecord);
+
         follows = true;
         followed = null;
     }
@@ -237,18 +208,6 @@ public final class RecordFlow {
     /// @param times how many times longer each transfer takes: 2 at half speed
     public void setSlowdown(double times) {
         this.times = times;
-        onRight(other -> other.setSlowdown(times));
-    }
-
-    /// @param factor how many times longer each transfer takes during the slow motion of an
-    ///   episode, on top of [#setSlowdown]
-    public void setSlowMotion(double factor) {
-        slowMotion = factor;
-    }
-
-    /// @param areShown whether commits travel
-    public void showGroupRequests(boolean areShown) {
-        showsGroupRequests = areShown;
     }
 
     public List<Transfer> transfers() {
@@ -257,7 +216,7 @@ public final class RecordFlow {
 
     /// The pulse's time at which all changes so far will have been shown.
     public long settledAtMs() {
-        long last = right == null ? Long.MIN_VALUE : right.settledAtMs();
+        long last = Long.MIN_VALUE;
         for (Map<?, ? extends Delayed<?>> tracks :
                 List.of(ends, highWatermarks, acknowledged, consumed, delivered, tables)) {
             for (Delayed<?> track : tracks.values()) {
@@ -276,13 +235,6 @@ public final class RecordFlow {
     /// @param frameMs the pulse's time
     @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     public Snapshot at(Snapshot now, Reads reads, long frameMs) {
-        NodeView node = now.node(killed);
-        if (node != null && !node.isUp()) {
-            killed = -1;
-            transfers.clear();
-            piles.clear();
-            seen = null;
-        }
         boolean isFirst = seen == null || seen.nodes().isEmpty();
         if (now != seen) {
             take(now, reads, isFirst ? Long.MIN_VALUE : frameMs);
@@ -339,7 +291,7 @@ public final class RecordFlow {
                 its.computeIfAbsent(lag.id(), _ -> new DelayedNumber())
                         .set(lag.committed(), Math.max(readAtMs, storedAtMs));
             }
-            if (showsGroupRequests && atMs != Long.MIN_VALUE) {
+            if (atMs != Long.MIN_VALUE) {
                 takeCommits(group, readAtMs);
             }
         }
@@ -519,7 +471,7 @@ public final class RecordFlow {
         boolean slow =
                 id.equals(followed)
                         && (from < 0 || (from <= followedOffset && followedOffset < to));
-        return Math.round((slow ? SLOW_TRAVEL_MS : TRAVEL_MS) * times * slowMotion);
+        return Math.round((slow ? SLOW_TRAVEL_MS : TRAVEL_MS) * times);
     }
 
     /// Adds a transfer, or merges it into the previous one on the same route.
@@ -744,7 +696,7 @@ public final class RecordFlow {
 
     private Snapshot show(Snapshot now, long frameMs) {
         List<NodeView> nodes = deaths.shown(now.nodes(), transfers);
-        if (!isMoving(frameMs) && transfers.isEmpty()) {
+        if (!isMoving(frameMs) && transfers.stream().allMatch(each -> each.kind.isOfGroup())) {
             return now;
         }
         List<TopicView> topics =

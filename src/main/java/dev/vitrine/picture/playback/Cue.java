@@ -1,4 +1,4 @@
-package dev.vitrine.picture.motion.episode;
+package dev.vitrine.picture.playback;
 
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Phase;
@@ -19,8 +19,16 @@ record Cue(Episode episode, int index) {
     /// to this much earlier.
     private static final long SAME_TIME_MS = 3_000;
 
-    /// If an episode has waited for longer than this, only the newest one is played.
+    /// If a live episode has waited for longer than this, only the newest one is played.
     private static final long BACKLOG_MS_MAX = 6_000;
+
+    /// The events of a phase are shown together if they happened within this time.
+    static final long TOGETHER_MS = 600;
+
+    /// The event up to which the picture jumps when the phase's message has arrived.
+    Episode.Mark result() {
+        return phase().last().atMs() - atMs() <= TOGETHER_MS ? phase().last() : phase().first();
+    }
 
     Phase phase() {
         return episode.phases().get(index);
@@ -38,10 +46,12 @@ record Cue(Episode episode, int index) {
     ///
     /// @param current null between two episodes
     /// @param passed the number of events that the picture has shown already
+    /// @param isLive whether `newest` is the present, which the picture must not leave for long
     static Optional<Cue> next(
             @Nullable Cue current,
-            LatePicture.Moment newest,
+            Moment newest,
             long passed,
+            boolean isLive,
             Predicate<Episode> isPlayed) {
         List<Cue> others = new ArrayList<>();
         for (Episode each : newest.snapshot().diagnostics().episodes()) {
@@ -66,7 +76,7 @@ record Cue(Episode episode, int index) {
             return Optional.empty();
         }
         return Optional.of(
-                newest.nowMs() - others.getFirst().atMs() > BACKLOG_MS_MAX
+                isLive && newest.nowMs() - others.getFirst().atMs() > BACKLOG_MS_MAX
                         ? others.getLast()
                         : others.getFirst());
     }

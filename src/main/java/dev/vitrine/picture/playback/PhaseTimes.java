@@ -1,4 +1,4 @@
-package dev.vitrine.picture.motion.episode;
+package dev.vitrine.picture.playback;
 
 import static dev.vitrine.support.text.Texts.say;
 

@@ -1,9 +1,10 @@
-package dev.vitrine.ui;
-
-import dev.vitrine.picture.motion.episode.EpisodePlayer;
+package dev.vitrine.picture.playback;
 
 /// Keeps a sentence on the screen long enough to be read.
 final class SentenceTimer {
+
+    /// The minimum time for which a sentence is shown.
+    static final long SENTENCE_MS_MIN = 2_000;
 
     private long frameMs;
 
@@ -22,9 +23,7 @@ final class SentenceTimer {
     }
 
     boolean isRead() {
-        return !hasFrames
-                || shown.isEmpty()
-                || frameMs - shownAtMs >= EpisodePlayer.SENTENCE_MS_MIN;
+        return !hasFrames || shown.isEmpty() || frameMs - shownAtMs >= SENTENCE_MS_MIN;
     }
 
     /// Asks to show a sentence. Sentences with the same template, such as after a changed count,

@@ -1,7 +1,8 @@
-package dev.vitrine.ui.course;
+package dev.vitrine.picture.playback;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.FindingsFeed;
 import dev.vitrine.model.projection.finding.Trouble;
@@ -20,7 +21,6 @@ import dev.vitrine.support.text.Message;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
-import java.util.Optional;
 
 /// Writes the first screen's text after the student has killed a broker. The text describes the
 /// current state, so it is true after any order of kills and restarts.
@@ -28,34 +28,38 @@ final class WelcomeAnswer {
     /// The kitchen counts as waiting after this time without reading an order.
     private static final long IDLE_MS = 4_000;
 
-    /// @param brokers the sentence about the state of the brokers
-    /// @param orders the sentence about the effect on the orders
-    record Text(String brokers, String orders) {}
-
-    private final NewsFeed feed = new NewsFeed();
-    private final FindingsFeed findings = new FindingsFeed();
+    private final NewsFeed feed;
+    private final FindingsFeed findings;
     private List<Integer> down = List.of();
+    private @Nullable Headline headline;
     private boolean hasBegun;
     private long consumed;
 
     /// When the kitchen last read an order; null if it has not since the last broker went down.
     private @Nullable Long readAtMs;
 
-    /// Call it with each snapshot of one cluster.
+    WelcomeAnswer(NewsFeed feed, FindingsFeed findings) {
+        this.feed = feed;
+        this.findings = findings;
+    }
+
+    /// Call it with each snapshot of one cluster. The first line is about the brokers, and the
+    /// second about the orders.
     ///
-    /// @param phase the text of the episode's shown phase
-    /// @return empty until a broker has been down
-    Optional<Text> take(Snapshot now, Optional<PhaseText> phase) {
+    /// @param phase the text of the shown phase; null for none
+    /// @return no sentence until a broker has been down
+    Sentence take(Snapshot now, @Nullable PhaseText phase, ShownNames names) {
         follow(now);
         if (!hasBegun) {
-            return Optional.empty();
+            return Sentence.NONE;
         }
-        if (phase.isPresent()) {
-            Message more = phase.get().more();
-            return Optional.of(
-                    new Text(
-                            say(asShown(phase.get().text(), now)),
-                            more.isEmpty() ? orders(now) : say(asShown(more, now))));
+        if (phase != null) {
+            return new Sentence(
+                    Sentence.Kind.PHASE,
+                    say(names.in(asShown(phase.text(), now))),
+                    phase.more().isEmpty()
+                            ? orders(now)
+                            : say(names.in(asShown(phase.more(), now))));
         }
         List<News> ofBrokers =
                 feed.of(now).stream()
@@ -70,26 +74,24 @@ final class WelcomeAnswer {
                                         && each.isProblem()
                                         && (each.about() instanceof Subject.OfNode
                                                 || each.about() instanceof Subject.OfPartition));
-        return Headline.among(now, ofBrokers, ofCluster)
-                .map(said ->
-                        new Text(
-                                say(asShown(said.text(), now)),
-                                (orders(now)
-                                                + " "
-                                                + Optional.ofNullable(said.finding())
-                                                        .map(Finding::trouble)
-                                                        .map(each -> advice(each, now))
-                                                        .orElse(""))
-                                        .strip()));
+        Headline.among(now, ofBrokers, ofCluster).ifPresent(next -> headline = next);
+        if (headline == null) {
+            return Sentence.NONE;
+        }
+        Trouble trouble = headline.finding() == null ? null : headline.finding().trouble();
+        return new Sentence(
+                Sentence.Kind.NEWS,
+                say(names.in(asShown(headline.text(), now))),
+                (orders(now) + " " + (trouble == null ? "" : advice(trouble, now, names))).strip());
     }
 
     /// Returns the remedy for a trouble as text, because the first screen has no button beside its
     /// sentence.
-    private static String advice(Trouble trouble, Snapshot now) {
+    private static String advice(Trouble trouble, Snapshot now, ShownNames names) {
         boolean needsRestart =
                 trouble.kind() == Finding.Kind.NO_MAJORITY
                         || trouble.kind() == Finding.Kind.ALL_DOWN;
-        return (say(asShown(trouble.step(), now))
+        return (say(names.in(asShown(trouble.step(), now)))
                         + (needsRestart ? " " + say("Restart a broker (↻).") : ""))
                 .strip();
     }

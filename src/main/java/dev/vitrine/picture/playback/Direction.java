@@ -1,0 +1,117 @@
+package dev.vitrine.picture.playback;
+
+import dev.vitrine.lesson.Lesson;
+import dev.vitrine.lesson.Pace;
+import dev.vitrine.lesson.ShownNames;
+import dev.vitrine.lesson.Term;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/// What the screen and the author want from a playback.
+///
+/// @param playsEpisodes false while nobody should wait for phases
+/// @param known the terms that the viewer knows; null for all
+/// @param pace the pace of a script's step; null in free play
+/// @param names the names on the cards
+/// @param slowdown how many times longer records travel; 0 if they do not travel
+/// @param start null unless free play has just started a cluster
+public record Direction(
+        Screen screen,
+        boolean playsEpisodes,
+        @Nullable Set<Term> known,
+        @Nullable Pace pace,
+        ShownNames names,
+        int slowdown,
+        @Nullable Start start) {
+    /// Shows each state as it is.
+    public static final Direction NONE =
+            new Direction(Screen.NONE, false, null, null, ShownNames.NONE, 0, null);
+
+    public static final Direction FREE_PLAY =
+            new Direction(Screen.FREE_PLAY, true, null, null, ShownNames.NONE, 1, null);
+
+    /// Where the frames are shown. That decides what the narrator says between two episodes.
+    public enum Screen {
+        /// Nothing is said.
+        NONE,
+        /// All news and findings.
+        FREE_PLAY,
+        /// The step of a lesson, a challenge or a puzzle. Its own text stands.
+        STEP,
+        /// The controls after a lesson: the news and findings whose terms are known.
+        TRIAL,
+        /// The first screen: what has become of the brokers and the orders.
+        WELCOME;
+
+        /// Whether this is the lesson view.
+        boolean isOfLesson() {
+            return this != NONE && this != FREE_PLAY;
+        }
+    }
+
+    /// The start of a cluster in free play.
+    ///
+    /// @param filledAtMs when its topics and clients were there, in the cluster's time
+    /// @param about describes the cluster until something happens; empty for nothing
+    /// @param hint suggests a first action
+    /// @param isEmpty whether it has started without topics
+    public record Start(long filledAtMs, String about, String hint, boolean isEmpty) {}
+
+    /// The direction of a lesson's step.
+    ///
+    /// @param index of the step, from 0 through all chapters
+    public static Direction ofStep(Lesson lesson, int index) {
+        List<Lesson.Step> steps = lesson.allSteps();
+        Set<Term> known = null;
+        if (lesson.knows() != null) {
+            known = EnumSet.allOf(Term.class);
+            known.retainAll(lesson.knows());
+            for (Lesson.Step each : steps.subList(0, index + 1)) {
+                known.addAll(each.guidance().introduces());
+            }
+        }
+        return new Direction(
+                Screen.STEP,
+                true,
+                known,
+                paceOf(lesson, steps.get(index)),
+                lesson.names(),
+                1,
+                null);
+    }
+
+    /// A student runs the test of a challenge many times, so it is quick unless its step says more.
+    public static Pace paceOf(Lesson lesson, Lesson.@Nullable Step step) {
+        Pace pace = step == null ? Pace.USUAL : step.guidance().pace();
+        return pace == Pace.USUAL && lesson.isChallenge() ? Pace.QUICK : pace;
+    }
+
+    /// A copy for a film, which plays its episodes and waits for nobody.
+    Direction inFilm() {
+        return new Direction(
+                screen,
+                true,
+                known,
+                pace == Pace.WAIT ? Pace.SLOW : pace,
+                names,
+                Math.min(1, slowdown),
+                null);
+    }
+
+    /// A copy in which no record travels.
+    public Direction withoutTravel() {
+        return new Direction(screen, playsEpisodes, known, pace, names, 0, start);
+    }
+
+    boolean isOfLesson() {
+        return screen.isOfLesson();
+    }
+
+    boolean knows(Term term) {
+        return known == null || known.contains(term);
+    }
+}
