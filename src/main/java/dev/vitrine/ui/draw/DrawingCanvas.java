@@ -93,14 +93,15 @@ final class DrawingCanvas {
     /// @return whether the size changed, which clears the canvas
     boolean resize(double width, double height, double resolution) {
         Box wanted = new Box(0, 0, Math.ceil(width * resolution), Math.ceil(height * resolution));
+        shrink.setX(1 / resolution);
+        shrink.setY(1 / resolution);
         if (wanted.equals(pixels)) {
             return false;
         }
         pixels = wanted;
         layOutTiles();
         painted = null;
-        shrink.setX(1 / resolution);
-        shrink.setY(1 / resolution);
+
         return true;
     }
 
