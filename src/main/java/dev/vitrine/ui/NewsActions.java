@@ -225,7 +225,7 @@ final class NewsActions implements NewsBar.Actions {
                 phase().map(each -> each.episode().id())
                         .orElse(news == null ? -1 : news.episode().orElse(-1));
         if (episode >= 0) {
-            playback.replay(episode, 0);
+            playback.showAgain(episode);
         } else if (news != null) {
             ClusterChange first = news.changes().getFirst();
             playback.replay(

@@ -47,7 +47,18 @@ final class WelcomeJourneyTest {
             assertThat(Fx.on(() -> text(open, "#own-brokers")))
                     .contains("Vitrine's own", "Apache Kafka 4.4", "not affiliated");
 
+            assertThat(Fx.on(() -> open.window().shown().controller().node()))
+                    .as("the controller, which is not the leader")
+                    .isEqualTo(1);
             open.click(open.window().layout().stage(), Fx.on(() -> control(open).orElseThrow()));
+            awaitText(
+                    open,
+                    "#who-took-over",
+                    "Broker 2 is dead, so nobody can write or read orders.");
+            open.robot.type(KeyCode.RIGHT);
+            awaitText(
+                    open, "#who-took-over", "The controller waits for a heartbeat from broker 2.");
+            open.click("#lesson-phases-skip");
             Await.until(
                     "who took over",
                     () ->

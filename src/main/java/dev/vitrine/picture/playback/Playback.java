@@ -332,6 +332,11 @@ public final class Playback {
         }
     }
 
+    /// Shows a whole episode again in slow motion, and then returns.
+    public void showAgain(long episode) {
+        replay(episode, 0);
+    }
+
     /// Shows an episode again in slow motion, from one of its phases on, and then returns.
     public void replay(long episode, int index) {
         if (film != null) {

@@ -2,6 +2,7 @@ package dev.vitrine.ui.course;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.lesson.Action;
@@ -54,6 +55,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Starts and replaces the running cluster: for free play, a lesson or a fork. There is one at a
 /// time. It does not change the [Mode]: [Modes] calls it after the change.
@@ -409,7 +411,13 @@ public final class Sessions {
     /// Plays the first screen.
     void playWelcome(Lesson lesson) {
         bar.breadcrumbOfLesson(lesson.title());
-        playLesson(lesson, timingsOf(lesson), null, (_, begun) -> new WelcomePlay(begun));
+        // Broker 1 then is the controller. So the first kill of the leader needs no new controller.
+        playLesson(
+                lesson,
+                timingsOf(lesson),
+                null,
+                ClusterConfig::repeatable,
+                (_, begun) -> new WelcomePlay(begun));
     }
 
     /// Starts a challenge.
@@ -455,12 +463,21 @@ public final class Sessions {
             TimingPreset timings,
             @Nullable Origin origin,
             BiFunction<Session, LessonPlay, Audience> audience) {
+        playLesson(lesson, timings, origin, UnaryOperator.identity(), audience);
+    }
+
+    private void playLesson(
+            Lesson lesson,
+            TimingPreset timings,
+            @Nullable Origin origin,
+            UnaryOperator<ClusterConfig> change,
+            BiFunction<Session, LessonPlay, Audience> audience) {
         lessonModel.begin(lesson.title(), List.of());
         Consumer<Achievement> achieved = reporter();
         EventHub rightHub = new EventHub();
         ClusterSetup ports = choice.setup();
         replace(
-                hub -> Session.open(lesson, timings, ports, hub, rightHub),
+                hub -> Session.open(lesson, timings, ports, hub, rightHub, change),
                 origin,
                 lesson.sideBySide() == null ? null : rightHub,
                 started -> {
@@ -479,8 +496,7 @@ public final class Sessions {
                                     lesson,
                                     lessonModel,
                                     view.model()::snapshot,
-                                    change ->
-                                            Platform.runLater(() -> review().runOrPostpone(change)),
+                                    task -> Platform.runLater(() -> review().runOrPostpone(task)),
                                     directive -> {
                                         focus.follow(directive);
                                         shows.follow(directive);
@@ -510,7 +526,9 @@ public final class Sessions {
         ClusterSetup ports = choice.setup();
         EventHub rightHub = new EventHub();
         replace(
-                hub -> Session.open(replay, timings, ports, hub, rightHub),
+                hub ->
+                        Session.open(
+                                replay, timings, ports, hub, rightHub, UnaryOperator.identity()),
                 origin,
                 replay.sideBySide() == null ? null : rightHub,
                 started -> {

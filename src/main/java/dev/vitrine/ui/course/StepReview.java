@@ -236,7 +236,7 @@ public final class StepReview {
         if (played == null || layout.isPast() || model.puzzle().isShown()) {
             move(0, true);
         } else {
-            playback.replay(played.episode().id(), 0);
+            playback.showAgain(played.episode().id());
         }
     }
 

@@ -9,8 +9,8 @@ import dev.vitrine.run.player.ForwardingAudience;
 import java.util.List;
 
 /// Plays the first screen. Its lesson starts the cluster and asks the student to kill a broker.
-/// After that the student may do anything, so nothing is repaired and the lesson cannot fail:
-/// [WelcomeAnswer] says what happens. Called on the player's thread.
+/// After that the student may do anything, so nothing is repaired and the lesson cannot fail: the
+/// narrator says what happens. Called on the player's thread.
 final class WelcomePlay extends ForwardingAudience {
     private final Audience window;
     private boolean hasStarted;

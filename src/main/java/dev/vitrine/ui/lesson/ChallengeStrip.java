@@ -13,6 +13,7 @@ import dev.vitrine.ui.model.ChallengeModel.Result;
 import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.PhaseRow;
 
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
@@ -161,7 +162,7 @@ final class ChallengeStrip extends Strip {
 
     /// The results need the room of the row after its episode.
     @Override
-    void showPhases(@Nullable Node phases, boolean isPlaying) {
+    void showPhases(@Nullable PhaseRow phases, boolean isPlaying) {
         super.showPhases(isPlaying ? phases : null, isPlaying);
     }
 

@@ -18,6 +18,7 @@ import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.LessonModel.Welcome;
 import dev.vitrine.ui.model.NumberInput;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.PhaseRow;
 import dev.vitrine.ui.theme.LiveText;
 
 import javafx.beans.Observable;
@@ -74,6 +75,7 @@ final class LessonStrip extends Strip {
     /// The question at which the student has pressed Space without an answer; null for none.
     private @Nullable ShownQuestion unanswered;
 
+    private @Nullable PhaseRow phases;
     private boolean playsPhases;
     private final BooleanProperty stacked = new SimpleBooleanProperty(this, "stacked");
 
@@ -272,9 +274,10 @@ final class LessonStrip extends Strip {
     }
 
     @Override
-    void showPhases(@Nullable Node row, boolean isPlaying) {
-        if (isPlaying != playsPhases || above.getChildren().isEmpty() != (row == null)) {
+    void showPhases(@Nullable PhaseRow row, boolean isPlaying) {
+        if (isPlaying != playsPhases || !Objects.equals(row, phases)) {
             playsPhases = isPlaying;
+            phases = row;
             super.showPhases(row, isPlaying);
             fit();
         }
@@ -552,9 +555,9 @@ final class LessonStrip extends Strip {
             keyHint.setText(welcome.minutes() == 0 ? "" : say("%d minutes", welcome.minutes()));
             main.setDisable(false);
         } else {
-            main.setText(say(words));
+            main.setText(say(goesToNextPhase() ? english("Next phase") : words));
             keyHint.setText(say("Space"));
-            main.setDisable(prompt == Prompt.NONE && !isAnswered);
+            main.setDisable(prompt == Prompt.NONE && !isAnswered && !goesToNextPhase());
         }
         boolean isKnown = welcome == null || !welcome.next().isEmpty();
         main.setVisible(model.phaseProperty().get() == Phase.RUNNING && isKnown && !isAuto());
@@ -625,9 +628,22 @@ final class LessonStrip extends Strip {
         return asked != null && asked.waits() && asked.choices().isEmpty();
     }
 
+    /// Whether the lesson asks for nothing, and a phase speaks.
+    private boolean goesToNextPhase() {
+        ShownQuestion asked = model.questionProperty().get();
+        return spokenNow().kind() == Sentence.Kind.PHASE
+                && model.welcomeProperty().get() == null
+                && model.promptProperty().get() == Prompt.NONE
+                && (asked == null || !asked.waits());
+    }
+
     @Override
     void act() {
-        press.run();
+        if (phases != null && goesToNextPhase()) {
+            phases.goOn();
+        } else {
+            press.run();
+        }
     }
 
     @Override

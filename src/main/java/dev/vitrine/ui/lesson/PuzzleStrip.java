@@ -23,6 +23,7 @@ import dev.vitrine.ui.model.PuzzleTexts;
 import dev.vitrine.ui.model.ReferenceModel;
 import dev.vitrine.ui.model.SettingText;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.PhaseRow;
 
 import javafx.beans.Observable;
 import javafx.css.PseudoClass;
@@ -294,7 +295,7 @@ final class PuzzleStrip extends Strip {
 
     /// The texts and the moves need the room of the row after its episode.
     @Override
-    void showPhases(@Nullable Node phases, boolean isPlaying) {
+    void showPhases(@Nullable PhaseRow phases, boolean isPlaying) {
         super.showPhases(isPlaying ? phases : null, isPlaying);
         PanelParts.show(top, !isPlaying);
     }

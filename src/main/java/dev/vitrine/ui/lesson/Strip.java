@@ -5,6 +5,7 @@ import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.PhaseRow;
 
 import javafx.geometry.VPos;
 import javafx.scene.AccessibleRole;
@@ -96,7 +97,7 @@ abstract class Strip extends GridPane {
     ///
     /// @param row null for none
     /// @param isPlaying false after the episode
-    void showPhases(@Nullable Node row, boolean isPlaying) {
+    void showPhases(@Nullable PhaseRow row, boolean isPlaying) {
         List<Node> wanted = row == null ? List.of() : List.of(row);
         if (!above.getChildren().equals(wanted)) {
             above.getChildren().setAll(wanted);

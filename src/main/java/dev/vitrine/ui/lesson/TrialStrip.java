@@ -10,6 +10,7 @@ import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.TrialModel.Offer;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.panel.PhaseRow;
 import dev.vitrine.ui.theme.LiveText;
 
 import javafx.geometry.Pos;
@@ -114,7 +115,7 @@ final class TrialStrip extends Strip {
 
     /// The controls need the room of the row after its episode.
     @Override
-    void showPhases(@Nullable Node phases, boolean isPlaying) {
+    void showPhases(@Nullable PhaseRow phases, boolean isPlaying) {
         super.showPhases(isPlaying ? phases : null, isPlaying);
     }
 

@@ -109,6 +109,11 @@ public final class PhaseRow extends HBox {
         Optional.ofNullable(shown).ifPresent(action);
     }
 
+    /// Presses *Next phase*.
+    public void goOn() {
+        next.fire();
+    }
+
     /// @param offers false while another button explains the sentence
     public void offerWhy(boolean offers) {
         PanelParts.show(cause, offers);
@@ -127,7 +132,7 @@ public final class PhaseRow extends HBox {
             Bounds phase = phases.get(now.current()).getBoundsInParent();
             elapsed.resizeRelocate(
                     phase.getMinX() + ROUNDING,
-                    HEIGHT - LINE,
+                    HEIGHT,
                     Math.max(0, phase.getWidth() - 2 * ROUNDING) * now.share(),
                     LINE);
         }

@@ -99,20 +99,28 @@ public final class Session implements AutoCloseable {
     /// @param ports the preferred ports; the system chooses others when they are taken
     public static Session open(
             Lesson lesson, TimingPreset timings, ClusterSetup ports, EventHub hub) {
-        return open(lesson, timings, ports, hub, new EventHub());
+        return open(lesson, timings, ports, hub, new EventHub(), UnaryOperator.identity());
     }
 
     /// @param rightHub gets the events of the second cluster, if the lesson has one
+    /// @param change changes the configuration of the cluster
     public static Session open(
             Lesson lesson,
             TimingPreset timings,
             ClusterSetup ports,
             EventHub hub,
-            EventHub rightHub) {
+            EventHub rightHub,
+            UnaryOperator<ClusterConfig> change) {
         return onFreePorts(
                 ports,
                 free -> {
-                    Player player = Player.open(lesson, timings, hub, rightHub, free::putPortsInto);
+                    Player player =
+                            Player.open(
+                                    lesson,
+                                    timings,
+                                    hub,
+                                    rightHub,
+                                    config -> free.putPortsInto(change.apply(config)));
                     return new Session(player.run(), player);
                 });
     }

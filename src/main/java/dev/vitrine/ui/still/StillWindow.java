@@ -45,8 +45,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// An off-screen lesson window for still pictures. It leaves out the parts that differ between two
-/// runs: moving dots, ports, the order of records from several partitions, the sentence on what
-/// just happened, and the views beside the stage, which show times. Use it on the JavaFX thread.
+/// runs: moving dots, ports, the order of records from several partitions, the phases of episodes,
+/// and the views beside the stage, which show times. Use it on the JavaFX thread.
 final class StillWindow implements AutoCloseable {
     /// In pixels: how far anti-aliasing reaches beyond a shape's bounds.
     private static final double SMOOTHED_EDGE = 1;

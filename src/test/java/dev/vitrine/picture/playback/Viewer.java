@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.lesson.Pace;
+import dev.vitrine.lesson.ShownNames;
+import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.snapshot.Episode;
 
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -144,5 +148,10 @@ final class Viewer implements AutoCloseable {
     @Override
     public void close() {
         recording.close();
+    }
+
+    /// @param known null for all terms
+    static Direction ofLesson(Direction.Screen screen, @Nullable Set<Term> known, Pace pace) {
+        return new Direction(screen, true, known, pace, ShownNames.NONE, 1, null);
     }
 }

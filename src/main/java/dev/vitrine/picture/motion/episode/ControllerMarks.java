@@ -45,6 +45,7 @@ record ControllerMarks(
     private static final int MESSAGES_MAX = 6;
 
     private static final double BESIDE_LANE = 24;
+    private static final double ARROW_MIN = 16;
 
     private static final Colour INK = Colour.TEXT;
 
@@ -196,13 +197,25 @@ record ControllerMarks(
                 Stream.of(stations.of(from), stations.of(to))
                         .map(at -> new Point(at.x(), at.y() - BESIDE_LANE))
                         .collect(Collectors.toCollection(ArrayList::new));
-        way.add(stations.inside(to));
-        Box end = shapes.pillAt(stations.inside(to), text);
+        way.add(endOf(to, text));
+        Box end = shapes.pillAt(way.getLast(), text);
         Point tip =
                 stations.isBelow() || !stations.cards().containsKey(to)
                         ? new Point(way.getLast().x(), end.bottom())
                         : new Point(end.right(), way.getLast().y());
         shapes.arrow(List.of(stations.edge(from), stations.of(from), stations.of(to), tip), INK);
         shapes.pill(id, Route.through(way).at(sent), text, INK, false);
+    }
+
+    /// Where a message stops. On a narrow stage the controller reaches into the card, and the
+    /// message stays clear of it.
+    private Point endOf(int node, String text) {
+        Point inside = stations.inside(node);
+        if (stations.isBelow() || !stations.cards().containsKey(node)) {
+            return inside;
+        }
+        double rightMax = shapes.pillAt(stations.of(node), say("controller")).x() - ARROW_MIN;
+        double overlap = Math.max(0, shapes.pillAt(inside, text).right() - rightMax);
+        return new Point(inside.x() - overlap, inside.y());
     }
 }
