@@ -10,6 +10,7 @@ import dev.vitrine.lesson.json.FileKind;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.export.RunGif;
 import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.slide.Slide;
 import dev.vitrine.ui.slide.SlideFormat;
@@ -37,10 +38,10 @@ import java.util.concurrent.Callable;
 @Command(
         name = "export",
         description =
-                "Write a lesson, a course or a recording as web pages that replay it, or a step as"
-                    + " a picture. Or write the events of a recording as text, one JSON object per"
-                    + " line. If the recording is cut off or corrupt, writes what can be read and"
-                    + " exits with code 1.",
+                "Write a lesson, a course or a recording as web pages that replay it, as a picture"
+                    + " or as a film. Or write the events of a recording as text, one JSON object"
+                    + " per line. If the recording is cut off or corrupt, writes what can be read"
+                    + " and exits with code 1.",
         sortOptions = false)
 final class Export implements Callable<Integer> {
     private static final Path STANDARD_OUTPUT = Path.of("-");
@@ -73,15 +74,16 @@ final class Export implements Callable<Integer> {
             names = "--picture",
             paramLabel = "FILE",
             description =
-                    "Write the stage of one step of a lesson, for slides. The name ends with .png,"
-                            + " .svg or .gif.")
+                    "Write the stage of one step of a lesson as .png or .svg, or a film of a lesson"
+                            + " or a recording as .gif.")
     private @Nullable Path picture;
 
     @Option(
             names = "--step",
             paramLabel = "N.N",
             description =
-                    "The chapter and the step for --picture, such as 1.2. Default: the last step.")
+                    "The chapter and the step for --picture, such as 1.2, or a range for a film,"
+                            + " such as 1.2-1.4. Default: the last step; for a film, all steps.")
     private @Nullable String step;
 
     @Mixin private RunPartOptions part = new RunPartOptions();
@@ -95,8 +97,7 @@ final class Export implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (picture != null || step != null) {
-            writePicture();
-            return 0;
+            return writePicture() ? 0 : ExitCodes.FAILED;
         }
         Path to = html == null ? events : html;
         if (source.toString().isEmpty() || to == null || (html != null && events != null)) {
@@ -105,13 +106,7 @@ final class Export implements Callable<Integer> {
         }
         boolean isRun = events != null || isRecording();
         boolean isCourse = !isRun && (source.equals(SHIPPED) || OwnCourse.isOne(source));
-        if (part.isGiven() && (!isRun || events != null)) {
-            throw new CommandException(
-                    "--from, --to and --no-contents need a recording and --html");
-        }
-        if (hidden.isGiven() && (isRun || isCourse)) {
-            throw new CommandException("--case needs a diagnosis, and " + source + " is none");
-        }
+        checkOptions(isRun, isCourse);
         if (html != null) {
             in.use();
         }
@@ -119,36 +114,71 @@ final class Export implements Callable<Integer> {
         return isWhole ? 0 : ExitCodes.FAILED;
     }
 
-    private void writePicture() throws InterruptedException {
-        Path to = picture;
-        if (to == null
-                || source.toString().isEmpty()
-                || isRecording()
-                || html != null
-                || events != null
-                || part.isGiven()) {
+    private void checkOptions(boolean isRun, boolean isCourse) {
+        if (part.isGiven() && (!isRun || events != null)) {
             throw new CommandException(
-                    "a picture needs a lesson, as in: export kill-the-leader --step 1.2 --picture"
-                            + " slide.png");
+                    "--from, --to and --no-contents need a recording and --html or --picture");
+        }
+        if (hidden.isGiven() && (isRun || isCourse)) {
+            throw new CommandException("--case needs a diagnosis, and " + source + " is none");
+        }
+    }
+
+    private boolean writePicture() throws InterruptedException {
+        Path to = picture;
+        if (to == null || source.toString().isEmpty() || html != null || events != null) {
+            throw new CommandException(
+                    "a picture needs a lesson or a recording, as in: export kill-the-leader --step"
+                            + " 1.2 --picture slide.png");
         }
         SlideFormat format =
                 SlideFormat.of(to)
                         .orElseThrow(() ->
                                 new CommandException(to + " must end with .png, .svg or .gif"));
+        checkOptions(isRecording(), false);
         in.use();
-        Lesson lesson = hidden.of(in.read(in.file(source.toString())));
-        int index = step == null ? lesson.steps() - 1 : lesson.stepNumbers().indexOf(step);
-        if (index < 0) {
+        boolean isWhole = true;
+        if (isRecording()) {
+            isWhole = writeFilm(format, to);
+        } else {
+            Lesson lesson = hidden.of(in.read(in.file(source.toString())));
+            StepRange steps = StepRange.of(step, lesson, format == SlideFormat.GIF);
+            OutputCheck.require(format.output(), to);
+            HeadlessDrawing.start();
+            Slide.playAndWrite(lesson, steps.first(), steps.last(), format, to);
+        }
+        spec.commandLine().getOut().println("The picture is in " + to);
+        return isWhole;
+    }
+
+    private boolean writeFilm(SlideFormat format, Path to) {
+        if (format != SlideFormat.GIF || step != null) {
             throw new CommandException(
-                    "there is no step "
-                            + step
-                            + "; the lesson has "
-                            + String.join(", ", lesson.stepNumbers()));
+                    "a recording has no steps, and its picture is a film, as in: export"
+                            + " run.vitrine --from 0:10 --to 0:30 --picture run.gif");
         }
         OutputCheck.require(format.output(), to);
-        HeadlessDrawing.start();
-        Slide.playAndWrite(lesson, index, format, to);
-        spec.commandLine().getOut().println("The picture is in " + to);
+        try (Recording recording = RecordingFile.open(source)) {
+            RunPart chosen = part.of(recording);
+            if (chosen.isTooLong()) {
+                throw new CommandException(
+                        "a film holds at most "
+                                + RunPart.MINUTES_MAX
+                                + " minutes of a run; choose a part, such as --from 1:30 --to"
+                                + " 2:30");
+            }
+            HeadlessDrawing.start();
+            RunGif.write(recording, chosen, to);
+            return reportDamage(recording);
+        }
+    }
+
+    /// @return whether the recording is whole
+    private boolean reportDamage(Recording recording) {
+        if (!recording.remark().isEmpty()) {
+            spec.commandLine().getErr().println(recording.remark());
+        }
+        return recording.remark().isEmpty();
     }
 
     private boolean isRecording() {
@@ -185,10 +215,7 @@ final class Export implements Callable<Integer> {
             } else {
                 RecordingFile.saveEvents(recording, to);
             }
-            if (!recording.remark().isEmpty()) {
-                spec.commandLine().getErr().println(recording.remark());
-            }
-            return recording.remark().isEmpty();
+            return reportDamage(recording);
         }
     }
 

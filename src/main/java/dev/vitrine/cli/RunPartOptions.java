@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The options that choose what the page of a run shows.
+/// The options that choose what the page or the film of a run shows.
 final class RunPartOptions {
     /// Seconds, or minutes and seconds as the time bar shows them.
     private static final Pattern TIME =
@@ -22,7 +22,7 @@ final class RunPartOptions {
     @Option(
             names = "--from",
             paramLabel = "TIME",
-            description = "Where the page of a run begins, as on the time bar: 90 or 1:30.")
+            description = "Where the page or film of a run begins, as on the time bar: 90 or 1:30.")
     private @Nullable String from;
 
     @Option(names = "--to", paramLabel = "TIME", description = "Where it ends.")
@@ -30,7 +30,7 @@ final class RunPartOptions {
 
     @Option(
             names = "--no-contents",
-            description = "Leave the keys and values of records out of the page of a run.")
+            description = "Leave the keys and values of records out of the page or film of a run.")
     private boolean hasNoContents;
 
     boolean isGiven() {

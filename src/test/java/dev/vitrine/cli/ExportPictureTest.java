@@ -78,6 +78,22 @@ final class ExportPictureTest {
     }
 
     @Test
+    void aRecordingIsAFilmAndNoStillPicture() throws IOException {
+        PrintWriter out = new PrintWriter(said, true);
+        String run = "src/test/resources/released/run-11.vitrine";
+        Path gif = folder.resolve("run.gif");
+        Path png = folder.resolve("run.png");
+
+        assertThat(VitrineCommand.run(out, out, "export", run, "--picture", "" + gif, "--to", "1"))
+                .as("%s", said)
+                .isZero();
+        assertThat(ImageIO.read(gif.toFile()).getWidth()).isEqualTo(1_280);
+        assertThat(VitrineCommand.run(out, out, "export", run, "--picture", "" + png)).isNotZero();
+        assertThat(said.toString()).contains("its picture is a film");
+        assertThat(png).doesNotExist();
+    }
+
+    @Test
     void eachMistakeIsNamedAndNothingIsWritten() throws IOException {
         assertThat(export(TRANSFER, "3", "slide.png")).isNotZero();
         assertThat(export(TRANSFER, "1.1", "slide.jpg")).isNotZero();

@@ -95,7 +95,7 @@ final class ManualPictures {
         }
     }
 
-    static boolean tellsOfFailover(OpenWindow open) {
+    private static boolean tellsOfFailover(OpenWindow open) {
         return ((Labeled) open.node("#news-more")).getText().contains("now leads");
     }
 

@@ -1,5 +1,7 @@
 package dev.vitrine.picture.playback;
 
+import dev.vitrine.cluster.recording.Recording;
+import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Pace;
 import dev.vitrine.lesson.ShownNames;
@@ -10,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /// What the screen and the author want from a playback.
 ///
@@ -33,6 +36,9 @@ public record Direction(
 
     public static final Direction FREE_PLAY =
             new Direction(Screen.FREE_PLAY, true, null, null, ShownNames.NONE, 1, null);
+
+    /// A client that starts after this number of events does not belong to the cluster's start.
+    private static final long START_EVENTS_MAX = 10_000;
 
     /// Where the frames are shown. That decides what the narrator says between two episodes.
     public enum Screen {
@@ -84,6 +90,21 @@ public record Direction(
                 null);
     }
 
+    /// The direction of a recorded run's page or film. The run's first client ends its start.
+    public static Direction ofRun(Recording run) {
+        LongStream.Builder startsMs = LongStream.builder();
+        run.events(
+                0,
+                Math.min(run.size(), START_EVENTS_MAX),
+                event -> {
+                    if (event instanceof Event.ClientStarted) {
+                        startsMs.add(event.atMs());
+                    }
+                });
+        Start start = new Start(startsMs.build().min().orElse(Long.MIN_VALUE), "", "", false);
+        return new Direction(Screen.FREE_PLAY, true, null, null, ShownNames.NONE, 1, start);
+    }
+
     /// A student runs the test of a challenge many times, so it is quick unless its step says more.
     public static Pace paceOf(Lesson lesson, Lesson.@Nullable Step step) {
         Pace pace = step == null ? Pace.USUAL : step.guidance().pace();
@@ -99,7 +120,7 @@ public record Direction(
                 pace == Pace.WAIT ? Pace.SLOW : pace,
                 names,
                 Math.min(1, slowdown),
-                null);
+                start);
     }
 
     /// A copy in which no record travels.

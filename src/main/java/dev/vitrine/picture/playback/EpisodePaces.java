@@ -46,7 +46,11 @@ public final class EpisodePaces {
         if (choice == SlowMotion.NEVER || (choice == SlowMotion.FIRST && directed == Pace.QUICK)) {
             return Pace.QUICK;
         }
-        boolean isFirst = isTypical && isFirst(episode, directed == null);
+        // An episode that goes on in a script's next step keeps its pace.
+        boolean isFirst =
+                isTypical
+                        ? isFirst(episode, directed == null)
+                        : directed != null && wasFirst(episode);
         if (directed == Pace.WAIT) {
             return Pace.WAIT;
         }
@@ -59,6 +63,10 @@ public final class EpisodePaces {
         if (!isFreePlay || seenInFreePlay.add(episode.kind())) {
             firstIds.putIfAbsent(episode.kind(), episode.id());
         }
+        return wasFirst(episode);
+    }
+
+    private boolean wasFirst(Episode episode) {
         return Objects.equals(firstIds.get(episode.kind()), episode.id());
     }
 }

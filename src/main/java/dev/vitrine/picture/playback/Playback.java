@@ -74,6 +74,7 @@ public final class Playback {
     private long actedAtMs = Long.MIN_VALUE / 2;
     private long lackingMs;
     private long presentAgeMs;
+    private boolean isClip;
     private boolean isHeld;
     private boolean reducesMotion;
 
@@ -89,6 +90,7 @@ public final class Playback {
 
     static Playback of(Clip clip, Direction direction, EpisodePaces paces) {
         Playback playback = new Playback(Source.of(clip.left()), paces);
+        playback.isClip = true;
         playback.setDirector(() -> direction);
         playback.past = Past.through(playback.left, clip.span(), Speeds.constant(clip.speed()));
         if (clip.right() != null) {
@@ -488,7 +490,7 @@ public final class Playback {
         return new Course(
                 speed,
                 isAtEnd,
-                new PlayedEpisodes(direction, left.position, isAnswering() || isPast()),
+                new PlayedEpisodes(direction, left.position, isAnswering() || isPast(), isClip),
                 direction.pace(),
                 direction.isOfLesson() ? !left.hasTravellingRecords() : narrator.isRead(),
                 isAnswering());

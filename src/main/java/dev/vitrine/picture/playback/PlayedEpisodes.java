@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /// Decides which episodes are worth their time on the screen.
 ///
 /// @param isViewersOwn whether the viewer has just acted, or has chosen the time
-record PlayedEpisodes(Direction direction, Position position, boolean isViewersOwn)
+/// @param isClip whether a clip is played, which leaves out only the rebalances of the start
+record PlayedEpisodes(Direction direction, Position position, boolean isViewersOwn, boolean isClip)
         implements Predicate<Episode> {
     /// The consumers of a new cluster join their group within this time after their start.
     private static final long FIRST_JOINS_MS = 2_000;
@@ -32,7 +33,7 @@ record PlayedEpisodes(Direction direction, Position position, boolean isViewersO
     private boolean isOfStart(Episode episode) {
         Direction.Start start = direction.start();
         return start != null
-                && !isViewersOwn
+                && (isClip ? episode.kind() == Episode.Kind.REBALANCE : !isViewersOwn)
                 && episode.beganAtMs() - FIRST_JOINS_MS < start.filledAtMs();
     }
 

@@ -51,8 +51,10 @@ public final class OffscreenRenderer {
     }
 
     /// Renders the next frame of a film. It also advances the animations, so that records move.
-    public WritableImage frame(Snapshot snapshot, long nowMs) {
-        view.frame(nowMs);
+    ///
+    /// @param frameMs the time in the film
+    public WritableImage frame(Snapshot snapshot, long nowMs, long frameMs) {
+        view.frame(frameMs);
         return picture(snapshot, nowMs);
     }
 }

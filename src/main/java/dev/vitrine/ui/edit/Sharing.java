@@ -90,7 +90,7 @@ public final class Sharing implements AutoCloseable {
                                                 to ->
                                                         () -> {
                                                             Slide.playAndWrite(
-                                                                    lesson, step, format, to);
+                                                                    lesson, step, step, format, to);
                                                             return "";
                                                         })))
                 .toList();

@@ -10,7 +10,6 @@ import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.draw.OffscreenRenderer;
 import dev.vitrine.ui.film.FilmKind;
 import dev.vitrine.ui.film.FilmPlan;
 import dev.vitrine.ui.film.Filming;
@@ -97,22 +96,16 @@ public final class Films {
             return;
         }
         Recording run = travel.recording();
-        OffscreenRenderer renderer =
-                new OffscreenRenderer(
-                        new DatedStage(run.firstMs(), stage.chosen()).withRecordsOf(run),
-                        model.selectionProperty().get(),
-                        theme,
-                        plan.width(),
-                        plan.height(),
-                        1);
+        DatedStage dated = new DatedStage(run.firstMs(), stage.chosen()).withRecords();
         Filming next =
                 new Filming(
                         run,
                         plan,
-                        renderer,
+                        dated.painter(plan, model.selectionProperty().get(), theme),
                         Platform::runLater,
-                        made -> bar.show(made, plan.pictures()));
+                        bar::show);
         filming = next;
+        bar.show(0, plan.pictures());
         Futures.whenDone(
                 commands.ask(() -> make(next, to)),
                 (made, failure) -> {
@@ -121,7 +114,7 @@ public final class Films {
                     if (failure != null) {
                         notifications.error(String.valueOf(failure.getMessage()));
                     } else {
-                        notifications.info(saved(made, plan.pictures(), to));
+                        notifications.info(saved(made, next.pictures(), to));
                     }
                 });
     }

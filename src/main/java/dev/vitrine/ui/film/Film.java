@@ -5,7 +5,8 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /// Writes pictures into files, one after the other. After it is closed the files are complete.
-sealed interface Film extends Closeable permits GifFilm, PngFilm {
+public sealed interface Film extends Closeable permits GifFilm, PngFilm {
     /// @param picture has the same size as those before
-    void add(BufferedImage picture) throws IOException;
+    /// @param stayMs how long an animation shows it
+    void add(BufferedImage picture, int stayMs) throws IOException;
 }

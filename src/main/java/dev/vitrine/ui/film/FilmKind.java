@@ -38,11 +38,10 @@ public enum FilmKind {
         };
     }
 
-    /// @param stayMs how long each picture is shown
     /// @throws IOException when nothing can be written there
-    Film open(Path file, int stayMs) throws IOException {
+    Film open(Path file) throws IOException {
         return switch (this) {
-            case GIF -> new GifFilm(Files.newOutputStream(file), stayMs);
+            case GIF -> new GifFilm(Files.newOutputStream(file));
             case PNG -> new PngFilm(file);
         };
     }

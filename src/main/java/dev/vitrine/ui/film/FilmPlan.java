@@ -2,19 +2,28 @@ package dev.vitrine.ui.film;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.cluster.recording.Recording;
+import dev.vitrine.picture.playback.Clip;
+import dev.vitrine.picture.playback.Direction;
+import dev.vitrine.picture.playback.EpisodePaces;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.shapes.NumberFormats;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherer;
+import java.util.stream.Stream;
 
 /// The time span of a run to film, and the format of the pictures.
 ///
 /// @param fromMs the engine's time of the first picture
 /// @param toMs no picture shows a later time
-/// @param picturesPerSecond per second of the engine's time; the film plays at the same rate
+/// @param picturesPerSecond per second of the film; a divisor of 20
 /// @param width of each picture, in pixels
 public record FilmPlan(
         long fromMs, long toMs, int picturesPerSecond, FilmKind kind, int width, int height) {
-    /// A film with more pictures is rejected.
+    /// A span with more pictures is rejected. Those that slow motion adds do not count.
     public static final int PICTURES_MAX = 600;
 
     /// Width times height of a picture.
@@ -22,22 +31,42 @@ public record FilmPlan(
 
     private static final long SECOND_MS = 1_000;
 
+    /// The playback takes steps of this length, however few of its frames become pictures.
+    private static final long STEP_MS = 50;
+
     public FilmPlan {
-        if (fromMs > toMs || picturesPerSecond < 1 || (long) width * height > PIXELS_MAX) {
+        if (fromMs > toMs
+                || picturesPerSecond < 1
+                || SECOND_MS / STEP_MS % picturesPerSecond != 0
+                || (long) width * height > PIXELS_MAX) {
             throw new IllegalArgumentException(
                     "no film of %d to %d, %d a second, %d × %d pixels"
                             .formatted(fromMs, toMs, picturesPerSecond, width, height));
         }
     }
 
-    /// The number of pictures, even if it exceeds [#PICTURES_MAX].
+    /// The number of pictures without slow motion, even if it exceeds [#PICTURES_MAX].
     public long pictures() {
         return (toMs - fromMs) * picturesPerSecond / SECOND_MS + 1;
     }
 
-    /// Returns the engine's time of a picture. Pictures are numbered from 0.
-    public long atMs(int picture) {
-        return fromMs + picture * SECOND_MS / picturesPerSecond;
+    /// Computes the frames of the pictures, one after the other. Slow motion makes them more than
+    /// [#pictures].
+    public Stream<Frame> frames(Recording run) {
+        Gatherer<Frame, ?, Frame> eachPicture =
+                Gatherer.<Frame, List<Frame>, Frame>ofSequential(
+                        ArrayList::new,
+                        (leftOut, frame, pictures) -> {
+                            leftOut.clear();
+                            return frame.frameMs() % stayMs() == 0
+                                    ? pictures.push(frame)
+                                    : leftOut.add(frame);
+                        },
+                        // The film ends with the result.
+                        (leftOut, pictures) -> leftOut.forEach(pictures::push));
+        return Clip.of(run, fromMs, toMs, 1)
+                .frames(Direction.ofRun(run), new EpisodePaces(), STEP_MS)
+                .gather(eachPicture);
     }
 
     /// How long a film shows each picture.

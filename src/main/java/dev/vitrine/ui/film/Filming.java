@@ -1,82 +1,104 @@
 package dev.vitrine.ui.film;
 
 import dev.vitrine.cluster.recording.Recording;
-import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.ui.draw.OffscreenRenderer;
-import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.picture.playback.Frame;
 
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntConsumer;
+import java.util.function.Function;
 
-/// Films a run. The thread that calls [#writeTo] computes the snapshots and writes the files. The
+/// Films a run. The thread that calls [#writeTo] computes the frames and writes the files. The
 /// JavaFX thread only draws, one picture at a time, so that the window stays responsive.
 public final class Filming implements AutoCloseable {
     /// How long [#close] waits for the finished pictures to be written.
     private static final long WRITTEN_MS_MAX = 2_000;
 
+    /// How long a GIF shows its last picture, before it begins again.
+    private static final int RESULT_MS = 3_000;
+
+    /// Is called on the JavaFX thread before each picture.
+    public interface Progress {
+        void show(int finished, long all);
+    }
+
     private final Recording run;
     private final FilmPlan plan;
-    private final OffscreenRenderer renderer;
+    private final Function<Frame, BufferedImage> painter;
     private final Executor window;
-    private final IntConsumer progress;
+    private final Progress progress;
     private final CountDownLatch written = new CountDownLatch(1);
     private volatile boolean stopped;
     private volatile boolean closed;
+    private volatile long pictures;
 
     /// The picture that is being drawn, or the last one.
     private volatile CompletableFuture<BufferedImage> next = new CompletableFuture<>();
 
-    /// @param renderer draws the run
+    /// @param painter is called on the JavaFX thread
     /// @param window runs tasks on the JavaFX thread
-    /// @param progress is called on that thread before each picture, with the number of finished
-    ///   pictures
     public Filming(
             Recording run,
             FilmPlan plan,
-            OffscreenRenderer renderer,
+            Function<Frame, BufferedImage> painter,
             Executor window,
-            IntConsumer progress) {
+            Progress progress) {
         this.run = run;
         this.plan = plan;
-        this.renderer = renderer;
+        this.painter = painter;
         this.window = window;
         this.progress = progress;
+        this.pictures = plan.pictures();
     }
 
     /// Makes the pictures. Not for the JavaFX thread.
     ///
-    /// @return the number of pictures: fewer than planned when it was stopped
+    /// @return the number of pictures: fewer than [#pictures] when it was stopped
     /// @throws IOException when they cannot be written
     public int writeTo(Path file) throws IOException {
+        try (Film film = plan.kind().open(file)) {
+            return write(film);
+        } finally {
+            written.countDown();
+        }
+    }
+
+    /// Like [#writeTo], into an open film.
+    public int write(Film film) throws IOException {
+        long counted = plan.frames(run).takeWhile(_ -> !stopped).count();
+        pictures = stopped ? pictures : counted;
+        Iterator<Frame> frames = plan.frames(run).iterator();
         int made = 0;
-        try (Film film = plan.kind().open(file, plan.stayMs())) {
-            while (made < plan.pictures() && !stopped) {
-                film.add(picture(made));
+        try {
+            while (!stopped && frames.hasNext()) {
+                film.add(
+                        picture(frames.next(), made),
+                        made + 1 < pictures ? plan.stayMs() : RESULT_MS);
                 made++;
             }
         } catch (CancellationException e) {
             // The window is closed.
-        } finally {
-            written.countDown();
         }
         return made;
     }
 
-    private BufferedImage picture(int number) {
-        long ms = plan.atMs(number);
-        Snapshot then = run.at(run.momentAt(ms));
+    /// The number of all pictures. It includes those of slow motion once filming has begun.
+    public long pictures() {
+        return pictures;
+    }
+
+    private BufferedImage picture(Frame frame, int number) {
         CompletableFuture<BufferedImage> drawn =
                 CompletableFuture.supplyAsync(
                         () -> {
-                            progress.accept(number);
-                            return Picture.pixels(renderer.frame(then, ms));
+                            progress.show(number, pictures);
+                            return painter.apply(frame);
                         },
                         window);
         next = drawn;

@@ -34,7 +34,6 @@ public final class GifFilm implements Film {
 
     private static final int OPAQUE = 0xff000000;
 
-    private final String delay;
     private final OutputStream file;
     private final ImageOutputStream out;
     private final ImageWriter writer;
@@ -42,9 +41,7 @@ public final class GifFilm implements Film {
     /// The pixels of the previous picture, 0xAARRGGBB; empty before the first.
     private int[] before = {};
 
-    /// @param stayMs how long each picture is shown
-    public GifFilm(OutputStream to, int stayMs) throws IOException {
-        delay = Integer.toString(stayMs / TICK_MS);
+    public GifFilm(OutputStream to) throws IOException {
         file = new BufferedOutputStream(to);
         out = new MemoryCacheImageOutputStream(file);
         writer = ImageIO.getImageWritersByFormatName("gif").next();
@@ -53,12 +50,12 @@ public final class GifFilm implements Film {
     }
 
     @Override
-    public void add(BufferedImage picture) throws IOException {
+    public void add(BufferedImage picture, int stayMs) throws IOException {
         int width = picture.getWidth();
         int[] pixels = picture.getRGB(0, 0, width, picture.getHeight(), null, 0, width);
         Rectangle area = changed(pixels, width, picture.getHeight());
         BufferedImage part = part(pixels, width, area);
-        writer.writeToSequence(new IIOImage(part, null, metadata(part, area)), null);
+        writer.writeToSequence(new IIOImage(part, null, metadata(part, area, stayMs)), null);
         out.flush();
         before = pixels;
     }
@@ -117,7 +114,7 @@ public final class GifFilm implements Film {
         return before.length == 0 || pixels[at] != before[at];
     }
 
-    private IIOMetadata metadata(BufferedImage part, Rectangle area)
+    private IIOMetadata metadata(BufferedImage part, Rectangle area, int stayMs)
             throws IIOInvalidTreeException {
         IIOMetadata metadata = writer.getDefaultImageMetadata(new ImageTypeSpecifier(part), null);
         IIOMetadataNode root = new IIOMetadataNode(FORMAT);
@@ -133,7 +130,7 @@ public final class GifFilm implements Film {
         control.setAttribute("userInputFlag", "FALSE");
         control.setAttribute("transparentColorFlag", "TRUE");
         control.setAttribute("transparentColorIndex", Integer.toString(FewColors.NONE));
-        control.setAttribute("delayTime", delay);
+        control.setAttribute("delayTime", Integer.toString(stayMs / TICK_MS));
         root.appendChild(control);
         if (before.length == 0) {
             IIOMetadataNode again = new IIOMetadataNode("ApplicationExtension");

@@ -22,7 +22,7 @@ final class PngFilm implements Film {
     }
 
     @Override
-    public void add(BufferedImage picture) throws IOException {
+    public void add(BufferedImage picture, int stayMs) throws IOException {
         pictures++;
         Path next = file.resolveSibling(name());
         try (OutputStream out =

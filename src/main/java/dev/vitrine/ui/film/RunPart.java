@@ -4,7 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import java.util.concurrent.TimeUnit;
 
-/// The part of a run that a web page shows.
+/// The part of a run that a web page or a GIF of the command line shows.
 ///
 /// @param fromMs in the engine's time, like `toMs`
 /// @param hasContents whether the page may show the keys and values of records

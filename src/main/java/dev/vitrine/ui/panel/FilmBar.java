@@ -206,7 +206,7 @@ public final class FilmBar extends ResponsiveRow {
         boolean tooMany = plan.rejection().isPresent();
         count.setText(
                 say(
-                        tooMany ? "%s: too many" : "%s",
+                        tooMany ? "%s: too many" : "%s or more",
                         say("%s {picture|pictures}", NumberFormats.grouped(pictures))));
         count.getStyleClass().setAll("label", tooMany ? "v-tone-bad" : Styles.MUTED);
         about.setText(part().isTooLong() ? RunPart.tooLongMessage() : part().aboutContents());

@@ -118,13 +118,20 @@ public final class StepPicture implements DrawingSource {
     /// From now on the picture shows this frame of a clip.
     void show(Frame frame) {
         left = Objects.requireNonNull(frame.moment().recorded());
-        shown = frame.snapshot();
+        shown = withClientsOf(state.left(), frame.snapshot());
         nowMs = frame.nowMs();
-        var _ = layout.show(frame);
+        var _ = layout.show(frame.with(shown));
         if (sides != null && frame.right() != null) {
             right = Objects.requireNonNull(frame.right().moment().recorded());
-            var _ = sides.showRight(frame.right());
+            Snapshot onRight = withClientsOf(state.right(), frame.right().snapshot());
+            var _ = sides.showRight(frame.right().with(onRight));
         }
+    }
+
+    /// A client that a still picture shows stays on the stage, also if it has closed.
+    private static Snapshot withClientsOf(Snapshot still, Snapshot moving) {
+        return StillSnapshots.withClients(
+                moving, still.clients().stream().filter(Snapshot.ClientView::inApp).toList());
     }
 
     @Override

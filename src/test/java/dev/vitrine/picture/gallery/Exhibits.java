@@ -5,8 +5,17 @@ import dev.vitrine.engine.event.Event.EpochStart;
 import dev.vitrine.engine.event.Event.GroupMember;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.news.PhaseText;
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.Stages;
+import dev.vitrine.picture.playback.Frame;
+import dev.vitrine.picture.playback.Moment;
+import dev.vitrine.picture.playback.PhaseList;
+import dev.vitrine.picture.playback.Sentence;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.export.DatedStage;
 
 import org.jspecify.annotations.Nullable;
@@ -76,9 +85,37 @@ public final class Exhibits {
         return List.copyOf(all);
     }
 
+    /// The stage of a film, with the sentence and the row of the failover's last phase.
+    private static DatedStage filmStage(Exhibit of) {
+        Snapshot now = of.snapshot();
+        Episode failover =
+                now.diagnostics().episodes().stream()
+                        .filter(each -> each.kind() == Episode.Kind.FAILOVER)
+                        .findFirst()
+                        .orElseThrow();
+        PhaseText text = PhaseText.of(failover, failover.phases().getLast(), now);
+        DatedStage stage = new DatedStage(ClusterScript.START_MS, null);
+        stage.show(
+                new Frame(
+                        DrawingInput.NO_PULSE,
+                        now,
+                        new Moment(now, of.nowMs(), null),
+                        List.of(),
+                        null,
+                        new PhaseList(
+                                failover, failover.phases().size() - 1, true, false, false, 0),
+                        new Sentence(
+                                Sentence.Kind.PHASE,
+                                Texts.say(text.text()),
+                                Texts.say(text.more())),
+                        0,
+                        null));
+        return stage;
+    }
+
     private static Exhibit film(Exhibit of) {
         return new Exhibit(
-                () -> new DatedStage(ClusterScript.START_MS, null),
+                () -> filmStage(of),
                 of.name(),
                 of.text() + ", in a film",
                 of.snapshot(),

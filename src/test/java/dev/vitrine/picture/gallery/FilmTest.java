@@ -6,9 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.vitrine.Sweep;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.OffscreenRenderer;
-import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.export.DatedStage;
 import dev.vitrine.ui.film.FilmKind;
 import dev.vitrine.ui.film.FilmPlan;
@@ -41,6 +40,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
@@ -106,40 +106,38 @@ final class FilmTest {
                 new Filming(
                         run,
                         plan,
-                        new OffscreenRenderer(
-                                new DatedStage(run.firstMs(), null), null, theme, WIDTH, HEIGHT, 1),
+                        painter(plan, theme),
                         window,
-                        progress));
+                        (made, _) -> progress.accept(made)));
+    }
+
+    private Function<Frame, BufferedImage> painter(FilmPlan plan, Theme theme) {
+        return new DatedStage(run.firstMs(), null).painter(plan, null, theme);
     }
 
     /// The frames as the window's own code draws them. Records travel, so each follows from those
     /// before it.
     private List<BufferedImage> frames(FilmPlan plan, Theme theme) {
-        return Fx.on(() -> {
-            OffscreenRenderer renderer =
-                    new OffscreenRenderer(
-                            new DatedStage(run.firstMs(), null), null, theme, WIDTH, HEIGHT, 1);
-            return IntStream.range(0, (int) plan.pictures())
-                    .mapToObj(plan::atMs)
-                    .map(ms -> Picture.pixels(renderer.frame(run.at(run.momentAt(ms)), ms)))
-                    .toList();
-        });
+        return Fx.on(() -> plan.frames(run).map(painter(plan, theme)).toList());
     }
 
     @ParameterizedTest
     @EnumSource(Theme.class)
-    void aGifShowsEachMomentAsLongAsItLasted(Theme theme, @TempDir Path folder) throws IOException {
+    void aGifShowsEachFrameAsLongAsItLasts(Theme theme, @TempDir Path folder) throws IOException {
         Path file = folder.resolve("run.gif");
         FilmPlan plan = plan(FilmKind.GIF);
         List<Integer> progress = new ArrayList<>();
-        assertThat(filming(plan, theme, progress::add).writeTo(file)).isEqualTo(11);
-        assertThat(progress).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10);
-        Gif gif = Gif.read(file);
-        assertThat(gif.pictures()).hasSize(11);
-        assertThat(gif.delays()).hasSize(11).containsOnly(100 / PER_SECOND);
-        assertThat(gif.isEndless()).isTrue();
         List<BufferedImage> frames = frames(plan, theme);
-        for (int i = 0; i < 11; i++) {
+        int count = frames.size();
+        assertThat(count).as("slow motion adds pictures").isGreaterThan((int) plan.pictures());
+        assertThat(filming(plan, theme, progress::add).writeTo(file)).isEqualTo(count);
+        assertThat(progress).isEqualTo(IntStream.range(0, count).boxed().toList());
+        Gif gif = Gif.read(file);
+        assertThat(gif.pictures()).hasSize(count);
+        assertThat(gif.delays().subList(0, count - 1)).containsOnly(100 / PER_SECOND);
+        assertThat(gif.delays().getLast()).as("it rests on the result").isEqualTo(300);
+        assertThat(gif.isEndless()).isTrue();
+        for (int i = 0; i < count; i++) {
             BufferedImage then = frames.get(i);
             assertThat(shareOff(then, gif.pictures().get(i)))
                     .as("picture %d", i)
@@ -150,10 +148,10 @@ final class FilmTest {
     @Test
     void aPngIsExactlyThePictureOfItsMoment(@TempDir Path folder) throws IOException {
         FilmPlan plan = plan(FilmKind.PNG);
-        assertThat(filming(plan, Theme.DARK, _ -> {}).writeTo(folder.resolve("run.png")))
-                .isEqualTo(11);
         List<BufferedImage> frames = frames(plan, Theme.DARK);
-        for (int i = 0; i < 11; i++) {
+        assertThat(filming(plan, Theme.DARK, _ -> {}).writeTo(folder.resolve("run.png")))
+                .isEqualTo(frames.size());
+        for (int i = 0; i < frames.size(); i++) {
             BufferedImage then = frames.get(i);
             Path file = folder.resolve("run-%03d.png".formatted(i + 1));
             assertThat(ImageIO.read(file.toFile()).getRGB(0, 0, WIDTH, HEIGHT, null, 0, WIDTH))

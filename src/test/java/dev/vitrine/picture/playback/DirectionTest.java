@@ -67,6 +67,25 @@ final class DirectionTest {
     }
 
     @Test
+    void anEpisodeThatGoesOnInTheNextStepKeepsItsPace() {
+        Direction step = Viewer.ofLesson(Screen.STEP, null, Pace.USUAL);
+        EpisodePaces paces = new EpisodePaces();
+        try (Recording run = RecordingFile.open(PLAYED.resolve("welcome.vitrine"))) {
+            Episode failover = run.at(run.size()).diagnostics().episodes().getFirst();
+            long cutMs = failover.phases().get(2).first().atMs() - 1;
+
+            for (Clip clip :
+                    List.of(
+                            Clip.of(run, run.firstMs(), cutMs, 1),
+                            Clip.of(run, cutMs, run.lastMs(), 1))) {
+                assertThat(clip.frames(step, paces, 200).filter(each -> each.phase() != null))
+                        .isNotEmpty()
+                        .allMatch(each -> each.phase().isSlow());
+            }
+        }
+    }
+
+    @Test
     void theFirstEpisodeOfEachKindIsSlowUnlessTheAuthorSaysMore() {
         assertThat(episodes(LEADERS, Pace.USUAL))
                 .containsExactly("FAILOVER slow", "RETURN slow", "FAILOVER", "RETURN", "FAILOVER");

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.film.FilmKind;
+import dev.vitrine.ui.film.FilmPlan;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
@@ -20,6 +23,11 @@ final class DatedStageTest {
     void aFilmHasTheContentsOfRecords() {
         try (Recording run =
                 RecordingFile.open(Path.of("scenarios/pictures/course/three-by-three.vitrine"))) {
+            Frame last =
+                    new FilmPlan(run.lastMs(), run.lastMs(), 1, FilmKind.GIF, 1_280, 720)
+                            .frames(run)
+                            .findFirst()
+                            .orElseThrow();
             DrawingInput end =
                     new DrawingInput(
                             run.at(run.size()),
@@ -31,10 +39,11 @@ final class DatedStageTest {
                             Theme.LIGHT.palette());
 
             Drawing frame =
-                    Fx.on(() ->
-                            new DatedStage(run.firstMs(), null)
-                                    .withRecordsOf(run)
-                                    .draw(end, new FontMeasure()));
+                    Fx.on(() -> {
+                        DatedStage stage = new DatedStage(run.firstMs(), null).withRecords();
+                        stage.show(last);
+                        return stage.draw(end, new FontMeasure());
+                    });
 
             assertThat(frame.labels()).extracting(Shape.Label::text).contains("Ann", "Ben");
         }
