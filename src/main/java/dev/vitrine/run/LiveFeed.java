@@ -54,8 +54,11 @@ public final class LiveFeed implements AutoCloseable {
     /// snapshot only this often.
     private static final long QUIET_MS = 100;
 
-    /// The longest pause after an expensive snapshot.
-    private static final long REST_MS_MAX = 100;
+    /// The pause after a snapshot is this many times as long as the snapshot took.
+    private static final long REST_PER_SNAPSHOT = 20;
+
+    /// The longest such pause.
+    private static final long REST_MS_MAX = 60;
 
     /// The longest wait of [#record] while the feed's thread records.
     private static final long RECORD_WAIT_MS_MAX = 100;
@@ -107,6 +110,7 @@ public final class LiveFeed implements AutoCloseable {
     private final Projector projector = new Projector();
 
     private int capacity = EVENTS_MAX;
+    private long foldedEvents;
     private long changes;
     private boolean hasUnpublished;
     private long snapshotAtNanos = System.nanoTime();
@@ -118,6 +122,8 @@ public final class LiveFeed implements AutoCloseable {
     }
 
     /// Starts with the next event of a hub.
+    ///
+    /// @param recording an empty one, to which nobody else adds events
     public static LiveFeed start(EventHub hub, Recording recording) {
         LiveFeed feed = new LiveFeed(hub, recording);
         feed.thread.start();
@@ -215,7 +221,7 @@ public final class LiveFeed implements AutoCloseable {
 
     /// Records and folds the waiting events, and publishes the result if it is due.
     ///
-    /// @return how long to pause, so that snapshots take at most a third of the time
+    /// @return how long to pause, so that expensive snapshots are rare
     private long round() {
         CompletableFuture<Void> asked = awaited.getAndSet(null);
         try {
@@ -240,7 +246,7 @@ public final class LiveFeed implements AutoCloseable {
             }
             long beganNanos = System.nanoTime();
             publish(foldedMs, foldedNanos);
-            return Math.min(2 * msSince(beganNanos), REST_MS_MAX);
+            return Math.min(REST_PER_SNAPSHOT * msSince(beganNanos), REST_MS_MAX);
         } catch (RuntimeException e) {
             Failures.report(e);
             return REST_MS_MAX;
@@ -272,7 +278,9 @@ public final class LiveFeed implements AutoCloseable {
         for (Event event : batch.events()) {
             changes += Event.isBetweenNodes(event) ? 0 : 1;
             try {
+                foldedEvents++;
                 projector.apply(event);
+                recording.offer(foldedEvents, projector);
             } catch (RuntimeException e) {
                 Failures.report(e);
             }

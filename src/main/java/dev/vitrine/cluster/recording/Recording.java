@@ -139,6 +139,12 @@ public final class Recording implements AutoCloseable {
         events.add(event);
     }
 
+    /// Offers the state after a number of recorded events. Call it after each event. Under load,
+    /// the recording then copies some of these states, and does not fold the events a second time.
+    public void offer(long moment, Projector state) {
+        events.offer(moment, state);
+    }
+
     /// Says whether the following events are complete and in order.
     public void inOrder(boolean now) {
         long from = events.size();

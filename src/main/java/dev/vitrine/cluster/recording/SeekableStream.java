@@ -20,6 +20,9 @@ import java.util.function.Function;
 /// thread compresses full chunks, applies them, and stores a [Keyframe] from time to time. The
 /// state at a point is the nearest earlier keyframe plus the items since then.
 ///
+/// A reader that applies the items anyway can [#offer] its states. If the recording's thread falls
+/// behind that reader, it stops applying items, and the reader makes all later keyframes.
+///
 /// One thread at a time may add; any thread may read.
 final class SeekableStream<T, F extends Copyable> {
     private static final Logger LOG = LoggerFactory.getLogger(SeekableStream.class);
@@ -32,6 +35,16 @@ final class SeekableStream<T, F extends Copyable> {
 
     /// Bytes of state that keyframes may copy for each item. So a large state is copied less often.
     private static final int COPIED_BYTES_PER_ITEM_MAX = 256;
+
+    /// The same limit for offered states. It is lower, because the reader waits for the copy.
+    private static final int OFFERED_BYTES_PER_ITEM_MAX = 64;
+
+    /// The newest offered keyframes that stay, however rare the others have become. An episode is
+    /// read from the last seconds of a run.
+    private static final int RECENT_MAX = 2;
+
+    /// How far the recording's thread may be behind an offered state.
+    static final int BEHIND_ITEMS_MAX = 4 * CHUNK_ITEMS;
 
     /// The kind of item.
     interface Kind<T, F> {
@@ -60,14 +73,18 @@ final class SeekableStream<T, F extends Copyable> {
 
     private final List<Stretch<T>> stretches = new ArrayList<>();
     private final TreeMap<Long, Keyframe<F>> keyframes = new TreeMap<>();
+    private final TreeMap<Long, Keyframe<F>> recent = new TreeMap<>();
 
-    /// The state after all compressed chunks. Only used on the compression thread.
-    private final F folded;
+    /// The state after all compressed chunks; only the compression thread applies items to it. Null
+    /// when a reader makes the keyframes. Also null after an item could not be applied, because
+    /// later keyframes would hide the error from readers.
+    private volatile @Nullable F folded;
 
-    /// Whether an item could not be applied. Later keyframes would hide the error from readers, so
-    /// there are none.
-    private boolean isInvalid;
+    /// The point of [#folded].
+    private volatile long foldedAt;
 
+    private boolean takesOffers;
+    private long offerEvery = CHUNK_ITEMS;
     private long keyframeEvery = CHUNK_ITEMS;
     private long size;
     private long lastMs = Long.MIN_VALUE;
@@ -132,32 +149,69 @@ final class SeekableStream<T, F extends Copyable> {
     }
 
     private void fold(Stretch<T> stretch) {
-        if (isInvalid) {
+        F state = folded;
+        if (state == null) {
             return;
         }
         long number = stretch.first;
         try {
             for (T item : stretch.chunk.items()) {
-                kind.apply(folded, number++, item);
+                kind.apply(state, number++, item);
             }
         } catch (RuntimeException e) {
             LOG.warn("The recorded events are invalid from item {} on", number, e);
-            isInvalid = true;
+            folded = null;
             return;
         }
-        if (number % keyframeEvery != 0) {
+        foldedAt = number;
+        if (isKeyframeDue(number)) {
+            keep(number, Keyframe.of(state));
+        }
+    }
+
+    /// Offers the state at a point. It may be copied before this method returns.
+    void offer(long point, F state) {
+        if (point % CHUNK_ITEMS != 0 || !takesOffer(point)) {
             return;
         }
-        Keyframe<F> keyframe = Keyframe.of(folded);
+        Keyframe<F> keyframe = Keyframe.of(state);
         synchronized (this) {
-            keyframes.put(number, keyframe);
-            while (keyframe.copiedBytes() > keyframeEvery * COPIED_BYTES_PER_ITEM_MAX) {
-                keyframeEvery *= 2;
+            while (keyframe.copiedBytes() > offerEvery * OFFERED_BYTES_PER_ITEM_MAX) {
+                offerEvery *= 2;
             }
-            while (keyframes.size() > 1 && areTooMany()) {
-                keyframeEvery *= 2;
-                keyframes.keySet().removeIf(at -> at % keyframeEvery != 0);
+            recent.put(point, keyframe);
+            if (recent.size() > RECENT_MAX) {
+                recent.pollFirstEntry();
             }
+            if (isKeyframeDue(point)) {
+                keep(point, keyframe);
+            }
+        }
+    }
+
+    private synchronized boolean takesOffer(long point) {
+        if (point > size) {
+            return false;
+        }
+        if (folded != null && point - foldedAt > BEHIND_ITEMS_MAX) {
+            folded = null;
+            takesOffers = true;
+        }
+        return takesOffers && point % offerEvery == 0;
+    }
+
+    private synchronized boolean isKeyframeDue(long point) {
+        return point % keyframeEvery == 0;
+    }
+
+    private synchronized void keep(long point, Keyframe<F> keyframe) {
+        keyframes.put(point, keyframe);
+        while (keyframe.copiedBytes() > keyframeEvery * COPIED_BYTES_PER_ITEM_MAX) {
+            keyframeEvery *= 2;
+        }
+        while (keyframes.size() > 1 && areTooMany()) {
+            keyframeEvery *= 2;
+            keyframes.keySet().removeIf(at -> at % keyframeEvery != 0);
         }
     }
 
@@ -225,10 +279,12 @@ final class SeekableStream<T, F extends Copyable> {
         Keyframe<F> near = null;
         long nearAt = 0;
         synchronized (this) {
-            var keyframe = keyframes.floorEntry(point);
-            if (keyframe != null) {
-                near = keyframe.getValue();
-                nearAt = keyframe.getKey();
+            for (TreeMap<Long, Keyframe<F>> some : List.of(keyframes, recent)) {
+                var keyframe = some.floorEntry(point);
+                if (keyframe != null && keyframe.getKey() > nearAt) {
+                    near = keyframe.getValue();
+                    nearAt = keyframe.getKey();
+                }
             }
         }
         Cursor<F> from =
