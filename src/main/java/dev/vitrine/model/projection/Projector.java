@@ -54,6 +54,9 @@ public final class Projector implements Copyable {
     /// see time pass.
     private static final long SKIPPED_MS_MAX = 100;
 
+    /// The shortest time between two activity lines that say that events are missing.
+    private static final long GAP_LINE_MS_MIN = 10_000;
+
     private final ActivityLog activity = new ActivityLog();
     private final NodesFold nodes = new NodesFold(activity);
     private final TopicsFold topics = new TopicsFold(activity, nodes);
@@ -83,6 +86,7 @@ public final class Projector implements Copyable {
     private long atMs;
     private long foldedAtMs;
     private long events;
+    private long nextGapLineMs;
     private boolean isInOrder = true;
     private boolean isForPictures = true;
 
@@ -144,6 +148,20 @@ public final class Projector implements Copyable {
         }
         if (!isInOrder) {
             messages.someAreMissing(atMs);
+            tellOfGap();
+        }
+    }
+
+    private void tellOfGap() {
+        if (atMs >= nextGapLineMs) {
+            nextGapLineMs = atMs + GAP_LINE_MS_MIN;
+            activity.emit(
+                    atMs,
+                    Severity.WARNING,
+                    new Subject.OfCluster(),
+                    Message.of(
+                            "too many events: Vitrine leaves out requests, and checks no"
+                                    + " invariants"));
         }
     }
 

@@ -19,4 +19,24 @@ final class MissingEventsTest extends EventsByHand {
         applied(Reason.NONE);
         assertThat(projector.snapshot().sampled()).isFalse();
     }
+
+    @Test
+    void theActivitySaysEveryTenSecondsThatRequestsAreLeftOut() {
+        applied(Reason.NONE);
+        assertThat(linesOnGaps()).isZero();
+
+        projector.inOrder(false);
+        for (int second = 0; second < 15; second++) {
+            applied(Reason.NONE);
+            now += 1_000;
+        }
+
+        assertThat(linesOnGaps()).isEqualTo(2);
+    }
+
+    private long linesOnGaps() {
+        return projector.snapshot().activity().stream()
+                .filter(line -> line.text().contains("leaves out requests"))
+                .count();
+    }
 }

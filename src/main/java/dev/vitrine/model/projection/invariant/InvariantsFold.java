@@ -52,7 +52,7 @@ public final class InvariantsFold implements Copyable {
 
     /// Sets whether events are complete and in their true order.
     public void inOrder(boolean now) {
-        if (now && inOrder) {
+        if (now == inOrder) {
             return;
         }
         inOrder = now;
