@@ -12,7 +12,9 @@ import dev.vitrine.model.projection.snapshot.Snapshot.MemberView;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Answers questions about a consumer's membership, from the history of its group.
 public record Membership(StageClient client) {
@@ -28,7 +30,7 @@ public record Membership(StageClient client) {
 
     /// A member's assignment, without the partitions that it has given up or has not taken yet.
     static List<TopicPartition> owned(GroupView group, MemberView member) {
-        List<TopicPartition> unowned = unowned(group);
+        Set<TopicPartition> unowned = new HashSet<>(unowned(group));
         return member.assignment().stream().filter(id -> !unowned.contains(id)).toList();
     }
 

@@ -27,7 +27,7 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
                 scene.snapshot().clients().stream()
                         .filter(client -> client.group().equals(group.name()))
                         .toList();
-        Lag lag = lag(group, id);
+        Lag lag = group.lag(id);
         long committed = lag == null ? Lag.UNKNOWN : lag.committed();
         GroupPosition position = contents.position(group.name(), id);
         // The ledger knows only the consumers of this process. An external one may have left long
@@ -127,10 +127,6 @@ public record ProgressFinder(StageScene scene, RecordContents contents) {
         return log != null
                 && position.next() < log.logStartOffset()
                 && committed >= log.logStartOffset();
-    }
-
-    private static @Nullable Lag lag(GroupView group, TopicPartition id) {
-        return group.lags().stream().filter(lag -> lag.id().equals(id)).findFirst().orElse(null);
     }
 
     /// The position of the consumer that owns the partition, as the ledger knows it. The ledger

@@ -88,12 +88,13 @@ public record Replication(StageScene scene, PartitionView partition) {
     }
 
     public OptionalLong stoppedSinceMs(int follower) {
-        if (!followers().contains(follower)) {
+        List<LinkFault> faults = scene.snapshot().diagnostics().obstacles().linkFaults();
+        if (faults.isEmpty() || !followers().contains(follower)) {
             return OptionalLong.empty();
         }
         LinkEnd from = LinkEnd.of(follower);
         LinkEnd to = LinkEnd.of(partition.leader());
-        return scene.snapshot().diagnostics().obstacles().linkFaults().stream()
+        return faults.stream()
                 .filter(each -> stops(Links.CLEAR.with(each.fault()), from, to))
                 .mapToLong(LinkFault::sinceMs)
                 .min();

@@ -82,6 +82,13 @@ public final class ShownGroups {
     ///
     /// @param ofShareGroup the lines of a share group; another group has one
     public int lines(TopicPartition id, int ofShareGroup) {
+        if (coming.isEmpty()) {
+            int lines = 0;
+            for (GroupView group : shown(id)) {
+                lines += group.isShared() ? ofShareGroup : 1;
+            }
+            return lines;
+        }
         Map<String, Boolean> isShared = new HashMap<>();
         boolean hasNamed =
                 Stream.concat(all(id).stream(), planned(id).map(ConsumerPlan::group))

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -86,6 +87,17 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                                 .map(each ->
                                         new Subject.OfPartition(
                                                 each.id().topic(), each.id().partition())));
+    }
+
+    /// The group's lags in the partitions that the consumer has fetched, sorted by partition.
+    private List<Lag> lagsOfReadings(@Nullable GroupView group) {
+        return group == null
+                ? List.of()
+                : client.readings().keySet().stream()
+                        .sorted()
+                        .map(group::lag)
+                        .filter(Objects::nonNull)
+                        .toList();
     }
 
     private Collection<FetchPosition> readings() {
@@ -276,7 +288,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
     /// commits.
     private Optional<Finding> commitStands() {
         GroupView group = client.isInApp() || client.hasLeft() ? null : now.group(client.group());
-        for (Lag lag : group == null ? List.<Lag>of() : group.lags()) {
+        for (Lag lag : lagsOfReadings(group)) {
             FetchPosition reading = client.readings().get(lag.id());
             ReplicaView log = log(lag.id());
             long fromMs =
@@ -290,8 +302,8 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                     || lag.committed() < reading.start()
                     || reading.position() <= lag.committed() + 1
                     || log.markersFrom(lag.committed()) > 0
-                    || !isOwn(lag.id())
-                    || now.atMs() < standsFrom(fromMs)) {
+                    || now.atMs() < standsFrom(fromMs)
+                    || !isOwn(lag.id())) {
                 continue;
             }
             return Optional.of(
@@ -422,7 +434,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
                 || MADE_UP_GROUP.matcher(client.group()).matches()
                 || client.isInApp()
                 || !hasAllRequests()
-                || (group != null && group.lags().stream().anyMatch(this::isCommittedByOthers))) {
+                || lagsOfReadings(group).stream().anyMatch(this::isCommittedByOthers)) {
             return Optional.empty();
         }
         if (client.hasLeft() && client.leftAtMs() - client.firstRecordAtMs() < AT_ONCE_MS) {
@@ -484,7 +496,7 @@ record ConsumerFindings(Snapshot now, Waits waits, ClientActivity client) {
 
     private Optional<Finding> oneBehind() {
         GroupView group = client.isInApp() ? null : now.group(client.group());
-        for (Lag lag : group == null ? List.<Lag>of() : group.lags()) {
+        for (Lag lag : lagsOfReadings(group)) {
             FetchPosition reading = client.readings().get(lag.id());
             ReplicaView log = log(lag.id());
             if (reading == null

@@ -16,6 +16,8 @@ import dev.vitrine.model.projection.wait.Wait;
 import dev.vitrine.model.projection.wait.Waits;
 import dev.vitrine.support.text.Message;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,6 +26,10 @@ import java.util.stream.Stream;
 
 /// Computes all findings of a snapshot. The same snapshot gives the same findings.
 public final class Findings {
+    /// Each thread's last result. The stage and the sentence both ask for the findings of one
+    /// snapshot.
+    private static final ThreadLocal<@Nullable Findings> NEWEST = new ThreadLocal<>();
+
     private final Snapshot now;
     private final Waits waits;
 
@@ -128,8 +134,14 @@ public final class Findings {
         };
     }
 
+    @SuppressWarnings("ReferenceEquality") // An unchanged snapshot is the same object.
     public static Findings of(Snapshot now) {
-        return new Findings(now);
+        Findings found = NEWEST.get();
+        if (found == null || found.now != now) {
+            found = new Findings(now);
+            NEWEST.set(found);
+        }
+        return found;
     }
 
     /// Returns the troubles and findings that match the predicate. A harm that is filtered out does

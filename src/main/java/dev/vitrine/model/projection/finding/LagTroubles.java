@@ -144,17 +144,12 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
 
     Optional<Trouble> of(GroupView group, MemberView member) {
         ClientView client = now.client(member.clientId());
-        long lag =
-                Lag.total(
-                        group.lags().stream()
-                                .filter(each -> member.assignment().contains(each.id()))
-                                .toList());
         if (client == null
                 || !client.inApp()
                 || !client.isHere()
                 || now.isPaused(client)
                 || group.isShared()
-                || lag < RecordTotals.BEHIND_MIN) {
+                || lagOf(group, member) < RecordTotals.BEHIND_MIN) {
             return Optional.empty();
         }
         ShownConsumer shown = new ShownConsumer(client.settings());
@@ -216,6 +211,13 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
                                                                         + " that.")),
                                         group,
                                         canShare)));
+    }
+
+    private static long lagOf(GroupView group, MemberView member) {
+        return Lag.total(
+                member.assignment().stream()
+                        .flatMap(id -> Stream.ofNullable(group.lag(id)))
+                        .toList());
     }
 
     /// The records per second that the app's producers with a rate send to this partition.

@@ -38,7 +38,7 @@ public record PresentCauses(Supplier<Snapshot> state) implements HarmCauses {
         if (group == null || partition == null || !now.usage().assigners(name).isEmpty()) {
             return null;
         }
-        return Causes.in(now, new Waits(now).consumers().ofPartition(group, partition))
+        return Causes.in(now, new Waits(now).consumers().ofPartitions(group).apply(partition))
                 .or(() ->
                         group.members().stream()
                                 .filter(each -> each.assignment().contains(id))

@@ -47,7 +47,7 @@ record ReadTroubles(Snapshot now, Waits waits) {
         return Affected.of(
                         now,
                         waits.groups().subscribed(group).stream(),
-                        each -> waits.consumers().ofPartition(group, each))
+                        waits.consumers().ofPartitions(group)::apply)
                 .flatMap(them ->
                         Stream.ofNullable(them.cause())
                                 .flatMap(cause -> ofGroup(group, them, cause).stream()));
@@ -148,14 +148,11 @@ record ReadTroubles(Snapshot now, Waits waits) {
     /// the group has not fetched.
     private long waiting(GroupView group, PartitionView partition) {
         ReplicaView log = partition.log(partition.leader());
+        Lag lag = group.lag(partition.id());
         long from =
-                group.lags().stream()
-                        .filter(each ->
-                                each.id().equals(partition.id()) && each.committed() != Lag.UNKNOWN)
-                        .mapToLong(Lag::committed)
-                        .findFirst()
-                        .orElseGet(() ->
-                                now.usage().position(group.name(), partition.id(), now.atMs()));
+                lag != null && lag.committed() != Lag.UNKNOWN
+                        ? lag.committed()
+                        : now.usage().position(group.name(), partition.id(), now.atMs());
         long first = from >= 0 || log == null ? Math.max(0, from) : log.logStartOffset();
         return Math.max(0, partition.logEnd() - (log == null ? first : log.afterMarkers(first)));
     }

@@ -506,14 +506,14 @@ public final class GroupsFold implements Copyable {
     }
 
     private List<Lag> lags(Group group) {
-        Map<TopicPartition, String> owners = new TreeMap<>();
+        Map<TopicPartition, String> owners = new HashMap<>();
+        TreeSet<TopicPartition> all = new TreeSet<>(group.committed.keySet());
         for (MemberView member : group.members) {
             for (TopicPartition id : member.assignment()) {
                 owners.put(id, member.memberId());
+                all.add(id);
             }
         }
-        TreeSet<TopicPartition> all = new TreeSet<>(group.committed.keySet());
-        all.addAll(owners.keySet());
         Map<TopicPartition, SharedPartition> shared = new HashMap<>();
         group.shares.view().partitions().forEach(each -> shared.put(each.id(), each));
         all.addAll(shared.keySet());

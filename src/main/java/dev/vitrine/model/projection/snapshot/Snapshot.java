@@ -10,6 +10,7 @@ import dev.vitrine.model.fault.NodeFaults;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -269,7 +270,7 @@ public record Snapshot(
         /// or sets no limit.
         public long limit(String setting) {
             String text = configs.getOrDefault(setting, "").strip();
-            return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+            return !text.isEmpty() && text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
         }
 
         public TopicView withPartitions(List<PartitionView> others) {
@@ -702,7 +703,7 @@ public record Snapshot(
     /// A group, as its coordinator last reported it.
     ///
     /// @param generation its generation, or group epoch
-    /// @param lags by partition: all that are assigned or committed
+    /// @param lags sorted by partition: all that are assigned or committed
     /// @param lagHistory total lag, oldest first, one each [SnapshotLimits#LAG_SAMPLE_MS];
     ///   [Lag#UNKNOWN] while it was not known
     /// @param past its recent history; [GroupHistory#NONE] when that is not kept
@@ -748,6 +749,14 @@ public record Snapshot(
         /// [Lag#total] of its partitions.
         public long totalLag() {
             return Lag.total(lags);
+        }
+
+        /// The lag in a partition; null if that is neither assigned nor committed.
+        public @Nullable Lag lag(TopicPartition id) {
+            int at =
+                    Collections.binarySearch(
+                            lags, new Lag(id, 0, 0, 0, ""), Comparator.comparing(Lag::id));
+            return at < 0 ? null : lags.get(at);
         }
 
         public GroupView withLags(List<Lag> others) {

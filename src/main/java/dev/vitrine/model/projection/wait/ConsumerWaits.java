@@ -26,8 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Why a consumer or a whole group waits at one moment.
@@ -139,35 +141,63 @@ public record ConsumerWaits(
 
     /// Why one consumer gets no records of a partition that it reads.
     public List<Wait> ofReader(String name, PartitionView partition, @Nullable GroupView group) {
-        ClientView client = snapshot.client(name);
-        List<Wait> reasons = new ArrayList<>(client == null ? List.of() : paused(client));
-        reasons.addAll(DeniedWaits.of(snapshot, name));
-        reasons.addAll(injectedErrorsAndQuota(name));
+        List<Wait> reasons = ofClient(name);
         reasons.addAll(of(name, partition, group));
         return reasons;
     }
 
-    /// Why a group gets no records of a partition that it has subscribed to.
-    public List<Wait> ofPartition(GroupView group, PartitionView partition) {
-        List<MemberView> owners =
-                group.members().stream()
-                        .filter(each -> GroupWaits.owned(group, each).contains(partition.id()))
-                        .toList();
+    /// Why one consumer gets no records, whatever the partition.
+    private List<Wait> ofClient(String name) {
+        ClientView client = snapshot.client(name);
+        List<Wait> reasons = new ArrayList<>(client == null ? List.of() : paused(client));
+        reasons.addAll(DeniedWaits.of(snapshot, name));
+        reasons.addAll(injectedErrorsAndQuota(name));
+        return reasons;
+    }
+
+    /// A member, and its reasons that are the same for all its partitions.
+    private record Owner(String client, List<Wait> first, List<Wait> last) {}
+
+    /// Why a group gets no records of a partition that it has subscribed to. Keep the function for
+    /// all partitions of the group: it computes their common reasons only once.
+    public Function<PartitionView, List<Wait>> ofPartitions(GroupView group) {
+        Map<TopicPartition, List<Owner>> owners = new HashMap<>();
+        for (MemberView member : group.members()) {
+            List<Wait> first = new ArrayList<>(groups.ofGone(group, member));
+            first.addAll(ofClient(member.clientId()));
+            Owner owner = new Owner(member.clientId(), first, groups.ofLate(group, member));
+            for (TopicPartition id : new HashSet<>(GroupWaits.owned(group, member))) {
+                owners.computeIfAbsent(id, _ -> new ArrayList<>()).add(owner);
+            }
+        }
+        List<Wait> withoutOwner = withoutOwner(group);
+        return partition -> {
+            List<Owner> its = owners.get(partition.id());
+            if (its != null) {
+                return ofOwners(its, partition, group);
+            }
+            List<Wait> reasons = new ArrayList<>(withoutOwner);
+            reasons.addAll(groups.ofUndiscoveredPartition(group, partition));
+            return reasons;
+        };
+    }
+
+    private List<Wait> ofOwners(List<Owner> owners, PartitionView partition, GroupView group) {
         List<Wait> reasons = new ArrayList<>();
-        for (MemberView owner : owners) {
-            List<Wait> its = new ArrayList<>(groups.ofGone(group, owner));
-            its.addAll(ofReader(owner.clientId(), partition, group));
-            its.addAll(groups.ofLate(group, owner));
+        for (Owner owner : owners) {
+            List<Wait> its = new ArrayList<>(owner.first());
+            its.addAll(of(owner.client(), partition, group));
+            its.addAll(owner.last());
             if (its.isEmpty()) {
                 // One working member of a share group is enough.
                 return its;
             }
             reasons.addAll(its);
         }
-        return owners.isEmpty() ? unowned(group, partition) : reasons;
+        return reasons;
     }
 
-    private List<Wait> unowned(GroupView group, PartitionView partition) {
+    private List<Wait> withoutOwner(GroupView group) {
         List<Wait> reasons = new ArrayList<>(groups.ofCoordinator(group.name()));
         reasons.addAll(groups.ofRebalance(group));
         List<ClientView> clients =
@@ -184,7 +214,6 @@ public record ConsumerWaits(
         if (group.members().isEmpty() && clients.stream().noneMatch(ClientView::isHere)) {
             reasons.addAll(groups.ofEmpty(group));
         }
-        reasons.addAll(groups.ofUndiscoveredPartition(group, partition));
         return reasons;
     }
 
@@ -343,10 +372,9 @@ public record ConsumerWaits(
         if (log == null) {
             return Lag.UNKNOWN;
         }
-        for (Lag lag : group == null ? List.<Lag>of() : group.lags()) {
-            if (lag.id().equals(partition.id()) && lag.committed() != Lag.UNKNOWN) {
-                return log.afterMarkers(lag.committed());
-            }
+        Lag lag = group == null ? null : group.lag(partition.id());
+        if (lag != null && lag.committed() != Lag.UNKNOWN) {
+            return log.afterMarkers(lag.committed());
         }
         FetchPosition reading = snapshot.usage().reading(reader, partition.id());
         if (reading != null && reading.records() == 0) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleFunction;
+import java.util.function.Supplier;
 
 /// The content of one consumer column in the grid: a group, or consumers without a group that read
 /// different partitions.
@@ -64,12 +65,14 @@ public record GridGroup(
         }
     }
 
-    /// The content of a group's column in the row of one partition.
+    /// The content of a group's column in the row of one partition. Its notes are made only for the
+    /// rows in view.
     ///
     /// @param owner null if the partition is unowned
     /// @param unowned the note that nobody reads the partition
     /// @param notes the partition's lag, and its former owner
-    public record Assignment(@Nullable Member owner, Note unowned, List<Note> notes) {}
+    public record Assignment(
+            @Nullable Member owner, Supplier<Note> unowned, Supplier<List<Note>> notes) {}
 
     boolean reads(TopicView topic) {
         return topic.partitions().stream().anyMatch(each -> rows.containsKey(each.id()));

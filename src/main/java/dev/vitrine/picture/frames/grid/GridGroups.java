@@ -32,6 +32,8 @@ import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.rules.GroupRule;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -190,14 +192,12 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
             TopicPartition id = partition.id();
             if (topics.contains(id.topic())) {
                 Member owner = members().owner(head, owners.getOrDefault(id, List.of()));
-                List<Note> notes = new ArrayList<>();
-                if (group != null) {
-                    GroupRule rule = new GroupRule(scene, group);
-                    notes.addAll(rule.lagIn(partition));
-                    Stream.ofNullable(former.get(id))
-                            .forEach(client -> notes.add(rule.moved(id, client)));
-                }
-                rows.put(id, new Assignment(owner, unowned(name, id), notes));
+                rows.put(
+                        id,
+                        new Assignment(
+                                owner,
+                                () -> unowned(name, id),
+                                () -> notes(group, partition, former.get(id))));
             }
         }
         boolean isSelected = highlight.has(subject) && !scene.options().isLesson();
@@ -215,6 +215,20 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
                 clients.stream().map(StageClient::name).toList(),
                 rows,
                 spare);
+    }
+
+    /// @param former the client that owned the partition until the last rebalance; null for none
+    private List<Note> notes(
+            @Nullable GroupView group, PartitionView partition, @Nullable String former) {
+        if (group == null) {
+            return List.of();
+        }
+        GroupRule rule = new GroupRule(scene, group);
+        List<Note> notes = new ArrayList<>(rule.lagIn(partition));
+        if (former != null) {
+            notes.add(rule.moved(partition.id(), former));
+        }
+        return notes;
     }
 
     private int rank(StageClient client) {
@@ -235,7 +249,10 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
             for (TopicPartition id : link.fetched()) {
                 rows.put(
                         id,
-                        new Assignment(member, unowned(client.name(), id), position(client, id)));
+                        new Assignment(
+                                member,
+                                () -> unowned(client.name(), id),
+                                () -> position(client, id)));
             }
         }
         boolean hasRow = scene.partitions().stream().anyMatch(each -> rows.containsKey(each.id()));

@@ -313,11 +313,12 @@ final class GroupColumns {
     /// @param places empty if a row above already has the note
     private void addUnownedNote(Assignment row, Box box, List<Place> places) {
         Member owner = row.owner();
-        boolean isUnread = owner == null || (!owner.isHere() && row.unowned().isReferenced());
+        Note note = row.unowned().get();
+        boolean isUnread = owner == null || (!owner.isHere() && note.isReferenced());
         if (isUnread && !places.isEmpty()) {
-            placer.add(row.unowned(), places);
-        } else if (isUnread && row.unowned().isReferenced()) {
-            drawing.add(row.unowned().element("", box));
+            placer.add(note, places);
+        } else if (isUnread && note.isReferenced()) {
+            drawing.add(note.element("", box));
         }
     }
 
@@ -341,14 +342,15 @@ final class GroupColumns {
                                                 it.line().y() >= row.top()
                                                         && it.line().bottom() <= row.bottom()))
                         .toList();
-        own.notes().stream()
+        List<Note> notes = own.notes().get();
+        notes.stream()
                 .filter(note -> note.look() != Note.Look.FILLED_PILL)
                 .forEach(note -> placer.add(note, inRow));
         Box bar = bars.add(group, row, inner, on);
-        if (own.owner() != null && bar == null && own.notes().isEmpty()) {
+        if (own.owner() != null && bar == null && notes.isEmpty()) {
             calm.add(row);
         }
-        own.notes().stream()
+        notes.stream()
                 .filter(note -> note.look() == Note.Look.FILLED_PILL)
                 .forEach(note -> placer.add(note, inRow));
         return bar;

@@ -169,11 +169,8 @@ final class ThinLogs {
                 .draw(hasCells ? grid.logs().wanted() : RecordHighlight.NONE);
         if (role == ReplicaRole.LEADER && grid.model().scene().allows(Sign.COMMITTED)) {
             for (GroupView group : grid.model().marked(log.id())) {
-                group.lags().stream()
-                        .filter(lag ->
-                                lag.id().equals(log.id())
-                                        && lag.committed() > 0
-                                        && window.showsEdge(lag.committed()))
+                Stream.ofNullable(group.lag(log.id()))
+                        .filter(lag -> lag.committed() > 0 && window.showsEdge(lag.committed()))
                         .mapToDouble(lag -> window.edge(lag.committed()))
                         .forEach(x ->
                                 grid.above()

@@ -140,8 +140,7 @@ public record GroupRule(StageScene scene, GroupView group) {
     /// is added if a text refers to it.
     public List<Note> lagIn(PartitionView partition) {
         TopicPartition id = partition.id();
-        Lag lag =
-                group.lags().stream().filter(each -> each.id().equals(id)).findFirst().orElse(null);
+        Lag lag = group.lag(id);
         if (lag == null) {
             return List.of();
         }
