@@ -15,10 +15,14 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /// The window with nine real brokers under an [OutsideLoad]. After the load has run for some time,
@@ -30,7 +34,8 @@ final class BusyBench {
     private static final int KILLED = 5;
     private static final long AFTER_KILL_MS = 15_000;
     private static final long INPUT_EVERY_MS = 50;
-    private static final long MEMORY_EVERY_S = 30;
+    private static final long REPORT_EVERY_S = 10;
+    private static final long PRINTED_MS_MIN = 300;
     private static final long NANOS_PER_MS = 1_000_000;
 
     private final OpenWindow open;
@@ -76,8 +81,8 @@ final class BusyBench {
                         .start();
         try {
             Platform.runLater(meter::start);
-            for (long done = 0; done < seconds; done += MEMORY_EVERY_S) {
-                report("load", Math.min(MEMORY_EVERY_S, seconds - done) * 1_000);
+            for (long done = 0; done < seconds; done += REPORT_EVERY_S) {
+                report("load", Math.min(REPORT_EVERY_S, seconds - done) * 1_000);
             }
             long pressed = System.nanoTime();
             Platform.runLater(() -> press(KeyCode.DIGIT5));
@@ -88,10 +93,31 @@ final class BusyBench {
                             .thenApply(at ->
                                     "the kill shows after " + (at - pressed) / NANOS_PER_MS + " ms")
                             .getNow("the kill does not show"));
+            printProcessorTimes(clients);
         } finally {
             clients.getOutputStream().close();
             clients.waitFor();
         }
+    }
+
+    /// The processor time since the start, by the threads' names without their numbers.
+    private static void printProcessorTimes(Process clients) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        Map<String, Long> nanos = new TreeMap<>();
+        for (Thread each : Thread.getAllStackTraces().keySet()) {
+            nanos.merge(
+                    each.getName().replaceAll("-?\\d+", ""),
+                    threads.getThreadCpuTime(each.threadId()),
+                    Long::sum);
+        }
+        clients.info().totalCpuDuration().ifPresent(it -> nanos.put("all clients", it.toNanos()));
+        ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .ifPresent(it -> nanos.put("all of Vitrine", it.toNanos()));
+        nanos.replaceAll((_, time) -> time / NANOS_PER_MS);
+        nanos.values().removeIf(ms -> ms < PRINTED_MS_MIN);
+        System.out.println("processor time in ms: " + nanos);
     }
 
     private void press(KeyCode key) {
