@@ -8,6 +8,7 @@ import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.cluster.workload.ledger.RecordId;
 import dev.vitrine.engine.event.Event.LogTransaction;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.run.RecordRow;
@@ -47,6 +48,7 @@ public final class CannedRecords implements RecordContents.Fixed {
     private final Set<Long> tombstones = new TreeSet<>();
     private final Map<Long, LogTransaction> transactions = new LinkedHashMap<>();
     private boolean hasKeys;
+    private boolean areSentAgain;
 
     /// These offsets belong to a transaction, or are its marker.
     CannedRecords in(LogTransaction transaction, long... offsets) {
@@ -78,6 +80,17 @@ public final class CannedRecords implements RecordContents.Fixed {
         return this;
     }
 
+    /// Truncated records are known, and the leader has them again at the same offsets.
+    CannedRecords sentAgain() {
+        areSentAgain = true;
+        return this;
+    }
+
+    @Override
+    public @Nullable RecordRow truncatedRow(ReplicaView log, Snapshot.Ghost ghost, long offset) {
+        return areSentAgain ? row(log, offset, ghost.epochAt(offset)) : null;
+    }
+
     private RecordId id(long offset) {
         return new RecordId("shop", copies.getOrDefault(offset, offset) + 1);
     }
@@ -92,6 +105,10 @@ public final class CannedRecords implements RecordContents.Fixed {
 
     @Override
     public @Nullable RecordRow row(ReplicaView log, long offset) {
+        return row(log, offset, log.epochAt(offset));
+    }
+
+    private @Nullable RecordRow row(ReplicaView log, long offset, int epoch) {
         if (gaps.contains(offset)) {
             return null;
         }
@@ -102,7 +119,7 @@ public final class CannedRecords implements RecordContents.Fixed {
         String content = hasKeys ? order.substring(colon + 2) : order;
         return new RecordRow(
                 offset,
-                log.epochAt(offset),
+                epoch,
                 ClusterScript.START_MS,
                 hasKeys ? order.substring(0, colon) : "–",
                 tombstones.contains(offset) ? "(tombstone)" : id + " " + content,

@@ -3,6 +3,8 @@ package dev.vitrine.picture.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
@@ -18,6 +20,8 @@ import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -33,6 +37,13 @@ final class DeletedRecordsTest {
 
     /// Broker 3 has deleted 10 to 14, and has copied other records to these offsets.
     private void replaceFiveRecords() {
+        deleteFiveRecords();
+        List.of(1, 2, 3).forEach(node -> script.append(node, "orders", 0, 10, 14, 1));
+        script.partition("orders", 0, List.of(1, 2, 3), 1);
+        script.pass(LONG_AFTER_MS);
+    }
+
+    private void deleteFiveRecords() {
         script.nodes(3);
         script.topic("orders", List.of(List.of(3, 1, 2)));
         script.producer("kiosk", "orders", Map.of("acks", "1"));
@@ -40,9 +51,6 @@ final class DeletedRecordsTest {
         script.append(3, "orders", 0, 10, 14, 0);
         script.partition("orders", 0, List.of(1, 2), 1);
         script.emit(new Event.LogTruncated(3, script.nowMs(), "orders", 0, 10, 15));
-        List.of(1, 2, 3).forEach(node -> script.append(node, "orders", 0, 10, 14, 1));
-        script.partition("orders", 0, List.of(1, 2, 3), 1);
-        script.pass(LONG_AFTER_MS);
     }
 
     /// Broker 1 has deleted 15 to 19, which were acknowledged.
@@ -57,9 +65,14 @@ final class DeletedRecordsTest {
     }
 
     private Drawing draw(ZoomLevel level) {
+        return draw(level, new CannedRecords(), List.of());
+    }
+
+    private Drawing draw(ZoomLevel level, CannedRecords records, List<Reference> references) {
         StageLayout stage = Stages.detailed();
-        stage.setContents(new CannedRecords());
-        stage.setOptions(new StageOptions(true, EnumSet.allOf(Term.class), List.of()));
+        stage.setContents(records);
+        stage.setOptions(
+                new StageOptions(true, EnumSet.allOf(Term.class), List.of(), references, null));
         stage.choose(level);
         DrawingInput input =
                 new DrawingInput(
@@ -96,6 +109,34 @@ final class DeletedRecordsTest {
         assertThat(marks(drawing).getFirst().bounds().x()).isEqualTo(first.x());
         assertThat(element(drawing, "deleted-orders-0@3").text())
                 .isEqualTo("deleted: only this broker had them");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletedRecordsAreOldCopiesAsSoonAsTheLeaderHasThemAgain(boolean isReferenced) {
+        deleteFiveRecords();
+        List.of(1, 2).forEach(node -> script.append(node, "orders", 0, 10, 14, 1));
+        Reference deleted =
+                new Reference("", "deleted", "", true, "deleted", Sign.DELETED, List.of(), null);
+
+        Drawing drawing =
+                draw(
+                        ZoomLevel.RECORDS,
+                        new CannedRecords().sentAgain(),
+                        isReferenced ? List.of(deleted) : List.of());
+
+        assertThat(element(drawing, "deleted-orders-0@3").text())
+                .isEqualTo("old copies: sent again, not lost");
+    }
+
+    @Test
+    void deletedRecordsAreNoOldCopiesWhileTheLeaderLacksOneOfThem() {
+        deleteFiveRecords();
+        List.of(1, 2).forEach(node -> script.append(node, "orders", 0, 10, 13, 1));
+
+        Drawing drawing = draw(ZoomLevel.RECORDS, new CannedRecords().sentAgain(), List.of());
+
+        assertThat(element(drawing, "deleted-orders-0@3").text()).startsWith("deleted");
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.logs.Truncation;
+import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
@@ -28,12 +29,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// Creates the notes on records that are lost, truncated, or stored on only one broker.
 final class LossRule implements SignRule {
     /// The maximum number of record names in a label. With more lost records, the label shows their
     /// count.
     private static final int NAMES_MAX = 4;
+
+    /// How many of the leader's records are searched for those that a producer has sent again.
+    private static final int SEARCHED_MAX = 100;
 
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
@@ -137,7 +143,10 @@ final class LossRule implements SignRule {
             return;
         }
         Colour colour = ghost.lost().isEmpty() && !isReferenced ? Colour.MUTED : Colour.DANGER_TEXT;
-        boolean isBack = !isReferenced && areStoredAgain(replica.all());
+        // A text about epochs needs the label that names them.
+        boolean isBack =
+                !(isReferenced && notes.scene().coloursEpochs())
+                        && areStoredAgain(replica, range, notes.contents());
         String why = isBack ? say("old copies: sent again, not lost") : reason(log, cut, notes);
         notes.add(
                 replica.note(
@@ -161,11 +170,13 @@ final class LossRule implements SignRule {
         }
     }
 
-    /// Whether the log has each of the truncated records again.
-    private static boolean areStoredAgain(List<Cell> cells) {
+    /// Whether each of the truncated records is stored again: in this log, or so far only on the
+    /// leader.
+    private static boolean areStoredAgain(
+            ShownReplica replica, Range range, RecordContents contents) {
         Set<RecordId> truncated = new HashSet<>();
         Set<RecordId> stored = new HashSet<>();
-        for (Cell cell : cells) {
+        for (Cell cell : replica.all()) {
             RecordRow record = cell.record();
             RecordId id = record == null ? null : record.id();
             if (id != null) {
@@ -173,6 +184,15 @@ final class LossRule implements SignRule {
             } else if (cell.ghost() != null) {
                 return false;
             }
+        }
+        ReplicaView leader = replica.partition().log(replica.partition().leader());
+        if (leader != null && !truncated.isEmpty()) {
+            LongStream.range(
+                            range.from(),
+                            Math.min(leader.logEndOffset(), range.from() + SEARCHED_MAX))
+                    .mapToObj(offset -> contents.row(leader, offset))
+                    .flatMap(record -> Stream.ofNullable(record == null ? null : record.id()))
+                    .forEach(stored::add);
         }
         return !truncated.isEmpty() && stored.containsAll(truncated);
     }
