@@ -30,6 +30,7 @@ import dev.vitrine.picture.motion.StageMotion;
 import dev.vitrine.picture.motion.records.RecordDots;
 import dev.vitrine.picture.motion.timing.RecordFlow.Transfer;
 import dev.vitrine.picture.playback.Frame;
+import dev.vitrine.picture.playback.PhaseList;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.ReceivedRecords;
@@ -529,6 +530,7 @@ public final class StageLayout implements DrawingSource {
 
     private StageScene scene(
             Snapshot snapshot, long nowMs, boolean isStill, @Nullable Subject selection) {
+        PhaseList row = frame.phases();
         ViewState viewState =
                 new ViewState(
                         isStill,
@@ -540,7 +542,11 @@ public final class StageLayout implements DrawingSource {
                         scroll.logs(),
                         hues,
                         new ViewState.Attention(
-                                showsAllDetails, selection, pointedAt, frame.phase()));
+                                showsAllDetails,
+                                selection,
+                                pointedAt,
+                                frame.phase(),
+                                row == null || row.isPlaying() ? null : row.episode()));
         return new StageScene(snapshot, nowMs, options, needs, viewState, transfers);
     }
 

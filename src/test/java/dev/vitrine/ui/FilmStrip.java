@@ -7,10 +7,13 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.model.projection.news.PhaseText;
+import dev.vitrine.picture.playback.PhaseList;
 import dev.vitrine.picture.playback.Source;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
+import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Look;
@@ -24,6 +27,8 @@ import dev.vitrine.ui.still.Screenshot;
 
 import javafx.scene.control.Labeled;
 import javafx.stage.Stage;
+
+import org.jspecify.annotations.Nullable;
 
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
@@ -58,7 +63,8 @@ public record FilmStrip(List<Frame> frames, BufferedImage picture) {
     /// @param atMs since the first frame
     /// @param drawing the shapes and elements of the stage
     /// @param sentence the text below the stage
-    public record Frame(long atMs, Drawing drawing, String sentence) {}
+    /// @param phases the names in the row of phases, up to the phase on the screen
+    public record Frame(long atMs, Drawing drawing, String sentence, List<String> phases) {}
 
     /// Films from the first event of a kind.
     ///
@@ -157,7 +163,12 @@ public record FilmStrip(List<Frame> frames, BufferedImage picture) {
                 ScaledRoot.settle(window.scene());
                 if (frame >= 0) {
                     String sentence = ((Labeled) window.scene().lookup("#news-text")).getText();
-                    frames.add(new Frame(timeOf(frame), view.stage().drawing(), sentence));
+                    frames.add(
+                            new Frame(
+                                    timeOf(frame),
+                                    view.stage().drawing(),
+                                    sentence,
+                                    names(view.playback().frame().phases())));
                 }
                 if (pictured(count).contains(frame)) {
                     view.stage().repaint();
@@ -171,6 +182,15 @@ public record FilmStrip(List<Frame> frames, BufferedImage picture) {
         return new FilmStrip(
                 frames,
                 Golden.sheet(pictures.stream().gather(Gatherers.windowFixed(COLUMNS)).toList()));
+    }
+
+    private static List<String> names(@Nullable PhaseList row) {
+        return row == null
+                ? List.of()
+                : row.episode().phases().stream()
+                        .limit(row.isPlaying() ? row.current() + 1 : Long.MAX_VALUE)
+                        .map(each -> Texts.say(PhaseText.label(each)))
+                        .toList();
     }
 
     private static BufferedImage small(BufferedImage picture) {

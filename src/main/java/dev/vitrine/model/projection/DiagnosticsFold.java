@@ -4,6 +4,7 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.cause.CausesFold;
 import dev.vitrine.model.projection.episode.EpisodesFold;
 import dev.vitrine.model.projection.fold.ActivityLog;
+import dev.vitrine.model.projection.fold.ClientMetadataFold;
 import dev.vitrine.model.projection.fold.ClientsFold;
 import dev.vitrine.model.projection.fold.GroupsFold;
 import dev.vitrine.model.projection.fold.NodesFold;
@@ -57,12 +58,13 @@ final class DiagnosticsFold implements Copyable {
             TopicsFold topics,
             GroupsFold groups,
             ClientsFold clients,
+            ClientMetadataFold metadata,
             UsageFold usage,
             ActivityLog activity) {
         this.activity = activity;
         this.usage = usage;
         this.groups = groups;
-        episodes = new EpisodesFold(nodes, topics, groups, clients, causes);
+        episodes = new EpisodesFold(nodes, topics, groups, clients, metadata, causes);
         metrics = new MetricsFold(topics, causes, settings, groups);
     }
 

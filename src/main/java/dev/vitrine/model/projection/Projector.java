@@ -73,9 +73,9 @@ public final class Projector implements Copyable {
     private final FrameTrafficFold traffic = new FrameTrafficFold();
     private final TransactionsFold transactions = new TransactionsFold(activity);
     private final UsageFold usage = new UsageFold(clients, topics, groups, accounts);
-    private final DiagnosticsFold diagnostics =
-            new DiagnosticsFold(nodes, topics, groups, clients, usage, activity);
     private final ClientMetadataFold clientMetadata = new ClientMetadataFold(topics, groups);
+    private final DiagnosticsFold diagnostics =
+            new DiagnosticsFold(nodes, topics, groups, clients, clientMetadata, usage, activity);
     private final RecordTotalsFold totals =
             new RecordTotalsFold(topics, groups, usage, accounts, aborted);
     private final ReportedRecordsFold sent = new ReportedRecordsFold();

@@ -104,8 +104,10 @@ public final class StageScene {
         this.nowMs = nowMs;
         this.options = options;
 
-        this.episode = new EpisodeFocus(viewState.attention().phase());
-        this.traces = new Traces(snapshot, nowMs, !options.isLesson() && !episode.isShown());
+        this.episode =
+                new EpisodeFocus(
+                        viewState.attention().phase(), viewState.attention().played(), snapshot);
+        this.traces = new Traces(snapshot, nowMs, !options.isLesson() && !episode.hidesDetails());
         this.troubles =
                 options.isLesson() && !isPuzzle
                         ? TroubledParts.NONE

@@ -5,6 +5,7 @@ import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.snapshot.Cause;
+import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 
@@ -13,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Finds the subjects that the standing troubles name, and their states. So the stage agrees with
 /// the sentence, which reports the same troubles.
@@ -40,12 +40,34 @@ public final class TroubledParts {
 
     static TroubledParts of(Snapshot now, EpisodeFocus episode) {
         TroubledParts parts = new TroubledParts();
-        Findings.of(now).all().stream()
-                .filter(each -> each.isStanding() && !episode.explains(each))
-                .flatMap(each -> Stream.ofNullable(each.trouble()))
-                .flatMap(Trouble::all)
-                .forEach(parts::add);
+        Findings findings = Findings.of(now);
+        for (Finding finding : findings.all()) {
+            if (finding.isStanding() && finding.trouble() != null) {
+                finding.trouble()
+                        .all()
+                        .filter(each -> !isOver(each, now, episode))
+                        .forEach(episode.explains(finding) ? parts::markClient : parts::add);
+            }
+        }
+        findings.heldUpProducers()
+                .forEach(each -> parts.states.merge(each, PartState.STUCK, PartState::orWorse));
         return parts;
+    }
+
+    /// Whether records only seem to be stuck. Their producer has just turned to the new leader, and
+    /// the answers are on their way.
+    private static boolean isOver(Trouble trouble, Snapshot now, EpisodeFocus episode) {
+        return trouble.kind() == Finding.Kind.STUCK
+                && trouble.cause() == null
+                && trouble.subjects().getFirst() instanceof Subject.OfClient(String client)
+                && episode.hasFollowed(client, now.atMs() - RecordTotals.STUCK_MS);
+    }
+
+    /// A client has the same state during an episode as before and after it.
+    private void markClient(Trouble trouble) {
+        if (trouble.subjects().getFirst() instanceof Subject.OfClient client) {
+            states.merge(client, stateOf(trouble.kind()), PartState::orWorse);
+        }
     }
 
     private void add(Trouble trouble) {

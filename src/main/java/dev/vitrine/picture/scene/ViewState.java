@@ -1,6 +1,7 @@
 package dev.vitrine.picture.scene;
 
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
@@ -32,11 +33,13 @@ public record ViewState(
     ///
     /// @param pointedAt the subject under the pointer or with the keyboard focus
     /// @param phase of the episode that is playing; null for none
+    /// @param played the episode in the row of phases, after it has ended; null for none
     public record Attention(
             boolean showsAll,
             @Nullable Subject selection,
             @Nullable Subject pointedAt,
-            @Nullable ShownPhase phase) {}
+            @Nullable ShownPhase phase,
+            @Nullable Episode played) {}
 
     public static final ViewState STILL =
             new ViewState(
@@ -48,7 +51,7 @@ public record ViewState(
                     List.of(),
                     Map.of(),
                     Map.of(),
-                    new Attention(true, null, null, null));
+                    new Attention(true, null, null, null, null));
 
     ViewState withTopicsInARow(List<String> topics) {
         return new ViewState(

@@ -3,6 +3,7 @@ package dev.vitrine.model.projection.episode;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.projection.cause.CausesFold;
+import dev.vitrine.model.projection.fold.ClientMetadataFold;
 import dev.vitrine.model.projection.fold.GroupsFold;
 import dev.vitrine.model.projection.fold.NodesFold;
 import dev.vitrine.model.projection.fold.TopicsFold;
@@ -10,15 +11,22 @@ import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.wait.Majority;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The queries with which episodes read the cluster's state from the other folds.
-record ClusterState(NodesFold nodes, TopicsFold topics, GroupsFold groups, CausesFold causes)
+record ClusterState(
+        NodesFold nodes,
+        TopicsFold topics,
+        GroupsFold groups,
+        ClientMetadataFold metadata,
+        CausesFold causes)
         implements Copyable {
 
     /// The id of the active controller; -1 for none.
@@ -79,6 +87,16 @@ record ClusterState(NodesFold nodes, TopicsFold topics, GroupsFold groups, Cause
         return topics.view().stream()
                 .filter(each -> !each.internal())
                 .flatMap(each -> each.partitions().stream());
+    }
+
+    /// The clients of the app that have an outdated leader for one of these partitions.
+    Stream<Subject> clientsNotTold(Predicate<TopicPartition> partitions) {
+        return metadata.view().stream()
+                .filter(client ->
+                        client.stale().stream()
+                                .flatMap(each -> Stream.ofNullable(each.id()))
+                                .anyMatch(partitions))
+                .map(client -> new Subject.OfClient(client.client()));
     }
 
     /// The partitions for which a group has committed an offset.

@@ -192,9 +192,16 @@ final class Elections implements Copyable {
     }
 
     private void follow(NewLeader leader, String client) {
-        leader.episode
-                .reach(Step.CLIENTS_FOLLOW, cluster.controller())
-                .by(new Subject.OfClient(client))
-                .move(leader.move, leader.move.subject());
+        PhaseDraft phase =
+                leader.episode
+                        .reach(Step.CLIENTS_FOLLOW, cluster.controller())
+                        .by(new Subject.OfClient(client));
+        phase.move(leader.move, leader.move.subject());
+        phase.expect(cluster.clientsNotTold(id -> isMovedBy(leader.episode, id)));
+    }
+
+    private boolean isMovedBy(EpisodeDraft episode, TopicPartition id) {
+        NewLeader leader = newLeaders.get(id);
+        return leader != null && leader.episode.equals(episode);
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The mutable builder of an [Episode] that can still get phases.
 final class EpisodeDraft implements Copyable {
@@ -46,6 +47,7 @@ final class EpisodeDraft implements Copyable {
         private final Map<List<Subject>, Move> moves = new LinkedHashMap<>();
         private Episode.Mark last;
         private Reason why = Reason.NONE;
+        private boolean isPartial;
 
         private PhaseDraft(Step step, Episode.Mark first, int authority) {
             this.step = step;
@@ -62,6 +64,11 @@ final class EpisodeDraft implements Copyable {
         PhaseDraft because(Reason reason) {
             why = reason;
             return this;
+        }
+
+        /// @param due the clients that have to take this step, if they have not done so
+        void expect(Stream<Subject> due) {
+            isPartial = !due.allMatch(actors::contains);
         }
 
         void move(TopicPartition id, @Nullable Subject from, @Nullable Subject to) {
@@ -86,7 +93,8 @@ final class EpisodeDraft implements Copyable {
                     authority,
                     List.copyOf(actors),
                     List.copyOf(moves.values()),
-                    why);
+                    why,
+                    isPartial);
         }
     }
 

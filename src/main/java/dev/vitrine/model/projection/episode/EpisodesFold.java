@@ -2,6 +2,7 @@ package dev.vitrine.model.projection.episode;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.cause.CausesFold;
+import dev.vitrine.model.projection.fold.ClientMetadataFold;
 import dev.vitrine.model.projection.fold.ClientsFold;
 import dev.vitrine.model.projection.fold.GroupsFold;
 import dev.vitrine.model.projection.fold.NodesFold;
@@ -33,9 +34,10 @@ public final class EpisodesFold implements Copyable {
             TopicsFold topics,
             GroupsFold groups,
             ClientsFold clients,
+            ClientMetadataFold metadata,
             CausesFold causes) {
         this.causes = causes;
-        ClusterState cluster = new ClusterState(nodes, topics, groups, causes);
+        ClusterState cluster = new ClusterState(nodes, topics, groups, metadata, causes);
         brokers = new BrokerEpisodes(log, cluster);
         rebalances = new GroupEpisodes(log, cluster, clients);
     }

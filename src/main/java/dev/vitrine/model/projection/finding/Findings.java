@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
+import dev.vitrine.model.projection.snapshot.Delivery;
 import dev.vitrine.model.projection.snapshot.LastAction;
 import dev.vitrine.model.projection.snapshot.Observation;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -166,6 +167,18 @@ public final class Findings {
     /// old they are.
     public List<Trouble> troubles() {
         return troubles;
+    }
+
+    /// The producers whose records are held up by a broker that has failed. They are listed as soon
+    /// as a record is overdue, which is seconds before it counts as a trouble.
+    public List<Subject> heldUpProducers() {
+        return now.isWatched()
+                ? List.of()
+                : new WriteTroubles(now, waits, Delivery.NORMAL_WAY_MS)
+                        .find()
+                        .filter(each -> each.cause() != null && each.cause().kind().isOfNodes())
+                        .map(each -> each.subjects().getFirst())
+                        .toList();
     }
 
     /// The answer to "why?" for one subject: its findings, its reasons to wait, and its

@@ -59,6 +59,8 @@ public record PhaseText(Message text, Message more, Message aside) {
                             moves.isEmpty()
                                     ? "Out of sync"
                                     : withLeader(moves).isEmpty() ? "No leader" : "A new leader");
+            case CLIENTS_FOLLOW ->
+                    phase.isPartial() ? Message.of("Some clients follow") : label(phase.step());
             default -> label(phase.step());
         };
     }

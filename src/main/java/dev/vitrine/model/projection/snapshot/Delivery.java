@@ -33,7 +33,7 @@ public record Delivery(
                     List.of(), 0, List.of(), List.of(), false, Batching.NONE, List.of(), false);
 
     /// How long a record may wait for a response before it is overdue.
-    private static final long NORMAL_WAY_MS = 500;
+    public static final long NORMAL_WAY_MS = 500;
 
     /// Whether the records of a pile have waited for longer than usual.
     public static boolean isOverdue(PendingRecords pile, long nowMs) {

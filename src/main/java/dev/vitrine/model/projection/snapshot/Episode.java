@@ -103,6 +103,7 @@ public record Episode(
     /// @param moves one move for each partition or group that the step affects; none for Kafka's
     ///   internal topics
     /// @param why the time limit of a wait, or the reason of a decision or a removal
+    /// @param isPartial whether clients that have to take this step too have not taken it
     public record Phase(
             Step step,
             Mark first,
@@ -110,7 +111,8 @@ public record Episode(
             int authority,
             List<Subject> actors,
             List<Move> moves,
-            Reason why) {
+            Reason why,
+            boolean isPartial) {
 
         public List<Move> movesOfPartitions() {
             return moves.stream()
@@ -143,6 +145,15 @@ public record Episode(
                 .flatMap(phase -> phase.moves().stream())
                 .flatMap(move -> Stream.ofNullable(move.partition()))
                 .collect(Collectors.toSet());
+    }
+
+    /// Whether a client has turned to a new leader in this episode, at this time or later.
+    public boolean wasFollowedBy(String client, long sinceMs) {
+        return phases.stream()
+                .anyMatch(each ->
+                        each.step() == Step.CLIENTS_FOLLOW
+                                && each.last().atMs() >= sinceMs
+                                && each.actors().contains(new Subject.OfClient(client)));
     }
 
     public boolean has(Step step) {

@@ -341,8 +341,8 @@ public record ClientSummary(
         if (!scene.options().showsInternals()) {
             return badges;
         }
-        StaleBadge stale = StaleBadge.of(scene.snapshot(), client.name(), scene.nowMs());
-        if (stale != null && !scene.episode().areClientsLearning()) {
+        StaleBadge stale = StaleBadge.of(scene, client.name());
+        if (stale != null) {
             badges.add(stale.badge());
         }
         ClientView view = client.view();

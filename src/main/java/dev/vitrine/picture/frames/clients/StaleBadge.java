@@ -8,6 +8,7 @@ import dev.vitrine.model.projection.snapshot.ClientMetadata.Stale;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.CardBadge;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -19,6 +20,7 @@ import dev.vitrine.picture.shapes.TextStyle;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /// A badge on a client's card that says that its metadata is outdated. The badge stays for a while
@@ -28,6 +30,26 @@ public record StaleBadge(String client, boolean over, String text, String tip) {
     static final long OVER_SHOWN_MS = 3_000;
 
     private static final int LINES_MAX = 5;
+
+    /// The badge on the stage. A client reports its metadata a moment after it has used it, so a
+    /// client that has turned to the new leader is not called outdated.
+    public static @Nullable StaleBadge of(StageScene scene, String client) {
+        Snapshot now = scene.snapshot();
+        ClientMetadata metadata = now.metadataOf(client);
+        if (metadata == null || scene.episode().isFollowing(client)) {
+            return null;
+        }
+        OptionalLong notToldSinceMs =
+                metadata.stale().stream()
+                        .filter(each -> each.about() == About.LEADER)
+                        .mapToLong(Stale::sinceMs)
+                        .max();
+        boolean isLearning =
+                notToldSinceMs.isEmpty()
+                        ? scene.episode().isRebalance()
+                        : scene.episode().hasFollowed(client, notToldSinceMs.getAsLong());
+        return isLearning ? null : of(now, client, scene.nowMs());
+    }
 
     public static @Nullable StaleBadge of(Snapshot snapshot, String client, long nowMs) {
         ClientMetadata metadata = snapshot.metadataOf(client);

@@ -105,8 +105,8 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                             SignMeaning.of(Sign.ISOLATION, Colour.MUTED, subject),
                             "read_committed"));
         }
-        StaleBadge stale = StaleBadge.of(scene.snapshot(), client.name(), scene.nowMs());
-        if (stale != null && !stale.over() && !scene.episode().areClientsLearning()) {
+        StaleBadge stale = StaleBadge.of(scene, client.name());
+        if (stale != null && !stale.over()) {
             SignMeaning meaning = SignMeaning.of(Sign.METADATA, Colour.WARNING_TEXT, subject);
             all.add(
                     scene.note("stale-" + client.name(), Look.PILL, meaning, stale.text())
