@@ -41,9 +41,6 @@ record ControllerMarks(
     /// How long a heartbeat is on its way in the picture, in the cluster's time.
     private static final long HEARTBEAT_MS = 500;
 
-    /// The maximum number of new leaders for which a message is drawn.
-    private static final int MESSAGES_MAX = 6;
-
     private static final double BESIDE_LANE = 24;
     private static final double ARROW_MIN = 16;
 
@@ -160,15 +157,20 @@ record ControllerMarks(
                 && shown.episode().phases().get(shown.index() - 1).step() == Step.NO_HEARTBEAT) {
             drawMissingHeartbeat(broker, true);
         }
-        leaders.entrySet().stream()
-                .limit(MESSAGES_MAX)
-                .forEach(each ->
-                        message(
-                                "decision-" + each.getKey(),
-                                controller,
-                                each.getKey(),
-                                decisionText(each.getKey(), each.getValue())));
-        if (leaders.isEmpty() && broker >= 0) {
+        if (!leaders.isEmpty()) {
+            // All new leaders get an arrow, and share the label of the one in the middle.
+            List<Integer> nodes = List.copyOf(leaders.keySet());
+            int middle = nodes.get(nodes.size() / 2);
+            String text =
+                    decisionText(
+                            middle,
+                            leaders.values().stream().flatMap(List::stream).toList(),
+                            nodes.size());
+            nodes.stream()
+                    .filter(node -> node != middle)
+                    .forEach(node -> arrow(controller, node, text));
+            message("decision", controller, middle, text);
+        } else if (broker >= 0) {
             message(
                     "decision",
                     controller,
@@ -180,7 +182,10 @@ record ControllerMarks(
         controller(stations.of(controller), controller, true);
     }
 
-    private String decisionText(int leader, List<Move> moves) {
+    private String decisionText(int leader, List<Move> moves, int leaders) {
+        if (leaders > 1) {
+            return say("%s partitions get new leaders", moves.size());
+        }
         if (!scene.namesPartitions()) {
             return say("broker %s leads now", leader);
         }
@@ -198,13 +203,19 @@ record ControllerMarks(
                         .map(at -> new Point(at.x(), at.y() - BESIDE_LANE))
                         .collect(Collectors.toCollection(ArrayList::new));
         way.add(endOf(to, text));
-        Box end = shapes.pillAt(way.getLast(), text);
+        arrow(from, to, text);
+        shapes.pill(id, Route.through(way).at(sent), text, INK, false);
+    }
+
+    /// Draws the way of a message, up to the edge of its label at the receiver.
+    private void arrow(int from, int to, String text) {
+        Point inside = endOf(to, text);
+        Box end = shapes.pillAt(inside, text);
         Point tip =
                 stations.isBelow() || !stations.cards().containsKey(to)
-                        ? new Point(way.getLast().x(), end.bottom())
-                        : new Point(end.right(), way.getLast().y());
+                        ? new Point(inside.x(), end.bottom())
+                        : new Point(end.right(), inside.y());
         shapes.arrow(List.of(stations.edge(from), stations.of(from), stations.of(to), tip), INK);
-        shapes.pill(id, Route.through(way).at(sent), text, INK, false);
     }
 
     /// Where a message stops. On a narrow stage the controller reaches into the card, and the

@@ -1,0 +1,116 @@
+package dev.vitrine.picture.gallery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.engine.event.Event;
+import dev.vitrine.engine.event.Reason;
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.playback.Frame;
+import dev.vitrine.picture.playback.Moment;
+import dev.vitrine.picture.playback.Sentence;
+import dev.vitrine.picture.scene.ShownPhase;
+import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.ui.Fx;
+import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.theme.Theme;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// The controller's decision, when a dead broker has led many partitions.
+final class DecisionLabelsTest {
+    private static final int DEAD = 2;
+
+    private final ClusterScript script = new ClusterScript();
+    private final List<Episode.Move> moves = new ArrayList<>();
+
+    @ParameterizedTest
+    @CsvSource({"9, 200, 1, 23", "9, 200, 0.3, 23", "3, 6, 0.3, 2"})
+    void newLeadersShareOneLabel(int brokers, int partitions, double sent, int moved) {
+        failOver(brokers, partitions);
+
+        assertThat(drawDecision(sent).elements())
+                .filteredOn(each -> each.id().startsWith("episode-decision"))
+                .extracting(DrawnElement::text)
+                .containsExactly(moved + " partitions get new leaders");
+    }
+
+    private void failOver(int brokers, int partitions) {
+        script.nodes(brokers);
+        script.controller(1, 1);
+        List<List<Integer>> placement =
+                IntStream.range(0, partitions)
+                        .mapToObj(i ->
+                                List.of(
+                                        i % brokers + 1,
+                                        (i + 1 + i / brokers % (brokers - 1)) % brokers + 1))
+                        .toList();
+        script.topic("big", placement);
+        script.end(DEAD, Event.Ending.KILLED);
+        for (int i = DEAD - 1; i < partitions; i += brokers) {
+            int next = placement.get(i).getLast();
+            script.partition("big", i, List.of(next), next);
+            moves.add(
+                    new Episode.Move(
+                            new Subject.OfPartition("big", i),
+                            new Subject.OfNode(DEAD),
+                            new Subject.OfNode(next),
+                            false));
+        }
+    }
+
+    private Drawing drawDecision(double sent) {
+        Episode.Mark now = new Episode.Mark(script.snapshot().counters().events(), script.nowMs());
+        Episode.Phase decision =
+                new Episode.Phase(
+                        Episode.Step.DECISION,
+                        now,
+                        now,
+                        1,
+                        List.of(new Subject.OfNode(1)),
+                        moves,
+                        Reason.NONE,
+                        false);
+        Episode episode =
+                new Episode(
+                        0,
+                        Episode.Kind.FAILOVER,
+                        List.of(new Subject.OfNode(DEAD)),
+                        List.of(decision),
+                        List.of(),
+                        null,
+                        0);
+        StageLayout stage = new StageLayout();
+        var _ =
+                stage.show(
+                        new Frame(
+                                0,
+                                script.snapshot(),
+                                new Moment(script.snapshot(), script.nowMs(), null),
+                                List.of(),
+                                new ShownPhase(episode, 0, sent, true),
+                                null,
+                                Sentence.NONE,
+                                0,
+                                null));
+        DrawingInput input =
+                new DrawingInput(
+                        script.snapshot(),
+                        script.nowMs(),
+                        1_366,
+                        560,
+                        DrawingView.TRAVEL_MS,
+                        null,
+                        Theme.LIGHT.palette());
+        return Fx.on(() -> stage.draw(input, new FontMeasure()));
+    }
+}
