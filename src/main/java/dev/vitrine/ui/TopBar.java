@@ -107,6 +107,7 @@ final class TopBar implements RunTitle {
                 taken -> problems.setText(worst(taken)),
                 taken -> undo.setText(taken ? say("Undo") : undoText()),
                 taken -> score.size(taken ? ScoreLine.Size.WITHOUT_ZEROS : ScoreLine.Size.WHOLE),
+                taken -> problems.setText(taken ? onlyWorst() : worst(true)),
                 taken -> breadcrumb.shrinksTo(taken ? BREADCRUMB_MIN : BREADCRUMB_GOOD),
                 taken -> score.size(taken ? ScoreLine.Size.SHORT : ScoreLine.Size.WITHOUT_ZEROS),
                 taken -> hideScore(taken && !breadcrumb.text().isEmpty()),
@@ -117,7 +118,7 @@ final class TopBar implements RunTitle {
                     look.setText(taken ? "" : say("View"));
                 },
                 this::hideScore,
-                taken -> problems.setText(taken ? "! " + troubles().size() : worst(true)),
+                taken -> problems.setText(taken ? "! " + troubles().size() : onlyWorst()),
                 taken -> add.setText(taken ? "+" : say("+  Add")),
                 taken -> undo.setText(taken ? "↩" : say("Undo")),
                 taken -> backToLesson.setText(taken ? "‹" : back),
@@ -140,14 +141,16 @@ final class TopBar implements RunTitle {
 
     private String worst(boolean inShort) {
         List<ClusterStatus.Warning> all = troubles();
-        return all.isEmpty()
-                ? ""
-                : inShort
-                        ? all.getFirst().inShort()
-                                + (all.size() > 1 ? "  +" + (all.size() - 1) : "")
-                        : all.stream()
-                                .map(ClusterStatus.Warning::text)
-                                .collect(Collectors.joining(" · "));
+        if (!inShort || all.isEmpty()) {
+            return all.stream().map(ClusterStatus.Warning::text).collect(Collectors.joining(" · "));
+        }
+        String first = all.getFirst().inShort();
+        return all.size() == 1 ? first : say("%s, +%s {2$problem|problems}", first, all.size() - 1);
+    }
+
+    private String onlyWorst() {
+        List<ClusterStatus.Warning> all = troubles();
+        return all.size() > 1 ? all.getFirst().inShort() + ", …" : worst(true);
     }
 
     private MenuItem item(ClusterStatus.Warning trouble) {

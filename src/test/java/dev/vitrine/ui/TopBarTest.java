@@ -2,6 +2,11 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.cluster.recording.Recording;
+import dev.vitrine.cluster.recording.RecordingFile;
+import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
@@ -33,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -300,7 +306,38 @@ class TopBarTest {
                     TopBar bar = bar(FREE_PLAY, ILL, width);
                     return List.of(((MenuButton) node(bar, "problems")).getText());
                 });
-        assertThat(said).containsExactly("11 violated  +4");
+        assertThat(said).containsExactly("11 violated, +4 problems");
+    }
+
+    /// The state of *Shop and kitchen* after a failover, in a window of 1024x640.
+    @Test
+    void aShortProblemSaysWhatItCounts() {
+        Snapshot afterFailover;
+        try (Recording run =
+                RecordingFile.open(Path.of("src/test/resources/released/de1588d1/run.vitrine"))) {
+            afterFailover =
+                    run.at(
+                            run.at(run.size()).diagnostics().episodes().stream()
+                                    .filter(each -> each.kind() == Episode.Kind.FAILOVER)
+                                    .findFirst()
+                                    .orElseThrow()
+                                    .phases()
+                                    .getLast()
+                                    .last()
+                                    .events());
+        }
+        String said =
+                Fx.on(() -> {
+                    Texts.use(LessonLibrary.shipped("de").phrases());
+                    try {
+                        TopBar bar = bar(FREE_PLAY, ClusterStatus.of(afterFailover), 1_024);
+                        bar.showScore(SCORE);
+                        return ((MenuButton) node(bar, "problems")).getText();
+                    } finally {
+                        Texts.use(Language.ENGLISH);
+                    }
+                });
+        assertThat(said).isEqualTo("1 Broker aus, +1 Problem");
     }
 
     private static String visible(TopBar bar) {

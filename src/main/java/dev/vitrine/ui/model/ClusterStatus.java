@@ -150,7 +150,7 @@ public record ClusterStatus(
                 Warning.of(
                         violated,
                         say("%s {check|checks} violated", NumberFormats.grouped(violated)),
-                        english("%s violated"),
+                        english("%s {check|checks} violated"),
                         say("An invariant was violated. Click for details.")),
                 Warning.of(
                                 counts.brokersDown(),
@@ -160,7 +160,10 @@ public record ClusterStatus(
                                                 : "%s of %s brokers down",
                                         counts.brokersDown(),
                                         counts.brokers()),
-                                english(snapshot.isWatched() ? "%s silent" : "%s down"),
+                                english(
+                                        snapshot.isWatched()
+                                                ? "%s {broker|brokers} silent"
+                                                : "%s {broker|brokers} down"),
                                 say(
                                         snapshot.isWatched()
                                                 ? "They are down, or this computer cannot reach"
@@ -240,7 +243,7 @@ public record ClusterStatus(
         return Warning.of(
                 topics.size(),
                 say("%s {topic|topics} missing", NumberFormats.grouped(topics.size())),
-                english("%s missing"),
+                english("%s {topic|topics} missing"),
                 topics.entrySet().stream()
                         .map(topic ->
                                 say(
