@@ -73,6 +73,7 @@ public final class Player implements AutoCloseable {
     private final Lesson lesson;
     private final LiveRun run;
     private final Cluster cluster;
+    private final SnapshotFeed feed;
     private final ClusterObserver observer;
     private final ActionRunner runner;
     private final Repairs repairs;
@@ -100,6 +101,7 @@ public final class Player implements AutoCloseable {
         Workload workload = run.workload();
         workload.setRepeatable(lesson.topology().isRepeatable() && sides == null);
         ActionExecutor executor = run.executor();
+        this.feed = feed;
         this.observer = new ClusterObserver(feed, cluster, workload, right);
         ActionLog actionLog = executor.actionLog();
         ScriptedState script = new ScriptedState(cluster, workload);
@@ -169,6 +171,11 @@ public final class Player implements AutoCloseable {
     /// The user can act on the run before, during and after the lesson.
     public LiveRun run() {
         return run;
+    }
+
+    /// The feed that receives all events of the first cluster.
+    public SnapshotFeed feed() {
+        return feed;
     }
 
     /// Null for a lesson with one cluster.

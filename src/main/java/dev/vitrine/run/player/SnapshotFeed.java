@@ -6,9 +6,12 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 
+import org.jspecify.annotations.Nullable;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /// Projects a cluster's events into snapshots on its own thread. It subscribes before the cluster
@@ -19,6 +22,11 @@ public final class SnapshotFeed implements AutoCloseable {
     static final int EVENTS_MAX = 65_536;
 
     private static final Duration POLL = Duration.ofMillis(200);
+
+    /// The thread rests this long after some events. Otherwise a node would have to wake it for
+    /// each event, which costs more than the event itself.
+    private static final long REST_MS = 5;
+
     private static final long END_MS_MAX = 1_000;
 
     private final Subscription events;
@@ -32,6 +40,9 @@ public final class SnapshotFeed implements AutoCloseable {
     private final UncausedFailures uncaused = new UncausedFailures();
     private long eventCount;
     private boolean closed;
+
+    /// The snapshot after the newest event; null until somebody asks for it.
+    private @Nullable Snapshot newest;
 
     public SnapshotFeed(EventHub hub) {
         this.events = hub.open(EVENTS_MAX);
@@ -50,6 +61,7 @@ public final class SnapshotFeed implements AutoCloseable {
                     }
                     drain();
                 }
+                TimeUnit.MILLISECONDS.sleep(REST_MS);
             }
         } catch (InterruptedException e) {
             // The lesson is closed.
@@ -60,9 +72,10 @@ public final class SnapshotFeed implements AutoCloseable {
         int count =
                 events.drain(event -> {
                     projector.apply(event);
+                    newest = null;
                     uncaused.accept(event);
                     if (!listeners.isEmpty() && !isTraffic(event)) {
-                        Snapshot now = projector.snapshot();
+                        Snapshot now = snapshot();
                         listeners.forEach(listener -> listener.accept(now));
                     }
                 });
@@ -70,6 +83,13 @@ public final class SnapshotFeed implements AutoCloseable {
             eventCount += count;
             lock.notifyAll();
         }
+    }
+
+    private Snapshot snapshot() {
+        if (newest == null) {
+            newest = projector.snapshot();
+        }
+        return newest;
     }
 
     private static boolean isTraffic(Event event) {
@@ -87,7 +107,7 @@ public final class SnapshotFeed implements AutoCloseable {
             if (events.isLost()) {
                 throw new LessonFailedException("too many events came at once, and some were lost");
             }
-            return projector.snapshot();
+            return snapshot();
         }
     }
 
@@ -120,7 +140,7 @@ public final class SnapshotFeed implements AutoCloseable {
     public void add(Consumer<Snapshot> listener) {
         synchronized (lock) {
             drain();
-            listener.accept(projector.snapshot());
+            listener.accept(snapshot());
             listeners.add(listener);
         }
     }
@@ -129,7 +149,7 @@ public final class SnapshotFeed implements AutoCloseable {
     void remove(Consumer<Snapshot> listener) {
         synchronized (lock) {
             drain();
-            listener.accept(projector.snapshot());
+            listener.accept(snapshot());
             listeners.remove(listener);
         }
     }

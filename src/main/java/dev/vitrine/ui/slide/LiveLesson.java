@@ -22,7 +22,6 @@ import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.run.player.RightSide;
-import dev.vitrine.run.player.SnapshotFeed;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,6 @@ public final class LiveLesson implements PlayedLesson {
     private final @Nullable LessonRecording left;
 
     private final @Nullable LessonRecording right;
-    private final SnapshotFeed feed;
     private final Player player;
     private final StillSnapshots snapshots;
     private final @Nullable SideHistory sides;
@@ -54,7 +52,6 @@ public final class LiveLesson implements PlayedLesson {
         left = isRecorded ? new LessonRecording() : null;
         right = isRecorded ? new LessonRecording() : null;
         EventHub hub = left == null ? new EventHub() : left.hub();
-        feed = new SnapshotFeed(hub);
         try {
             player =
                     Player.open(
@@ -64,7 +61,6 @@ public final class LiveLesson implements PlayedLesson {
                             right == null ? new EventHub() : right.hub(),
                             ClusterConfig::repeatable);
         } catch (RuntimeException e) {
-            feed.close();
             closeRecordings();
             throw e;
         }
@@ -77,7 +73,7 @@ public final class LiveLesson implements PlayedLesson {
             right.follow(side.run());
         }
         sides = side == null ? null : SideHistory.follow(lesson, side);
-        snapshots = new StillSnapshots(player, feed);
+        snapshots = new StillSnapshots(player);
     }
 
     /// Starts the cluster for still pictures. The run has no marks and no moments.
@@ -106,7 +102,7 @@ public final class LiveLesson implements PlayedLesson {
 
     @Override
     public Snapshot now() {
-        return feed.now();
+        return player.feed().now();
     }
 
     @Override
@@ -212,9 +208,7 @@ public final class LiveLesson implements PlayedLesson {
 
     /// Ends the cluster. Its moments can still be read, until [#closeRecordings].
     void endCluster() {
-        try (feed) {
-            player.close();
-        }
+        player.close();
     }
 
     void closeRecordings() {

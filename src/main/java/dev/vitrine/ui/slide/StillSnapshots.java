@@ -64,9 +64,8 @@ public final class StillSnapshots {
     private List<Object> progress = List.of();
     private long changedAtMs;
 
-    /// @param feed has all events of the player's cluster
-    StillSnapshots(Player player, SnapshotFeed feed) {
-        this(player, player.run(), feed, player.right());
+    StillSnapshots(Player player) {
+        this(player, player.run(), player.feed(), player.right());
     }
 
     private StillSnapshots(
