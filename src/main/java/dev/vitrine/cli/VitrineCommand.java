@@ -57,26 +57,27 @@ import java.util.concurrent.Callable;
                 + " with Apache Kafka 4.4. The project is not affiliated with the Apache Software"
                 + " Foundation."
         },
-        subcommands = {
-            Play.class,
-            ListLessons.class,
-            ShowExercise.class,
-            TestProgram.class,
-            Validate.class,
-            WritePhrases.class,
-            Rehearse.class,
-            Compare.class,
-            Handout.class,
-            Answers.class,
-            Serve.class,
-            Watch.class,
-            Kafka.class,
-            Export.class,
-            Simulate.class
-        },
         versionProvider = VitrineCommand.Version.class,
         sortOptions = false)
 public final class VitrineCommand implements Callable<Integer> {
+    private static final List<Class<?>> SUBCOMMANDS =
+            List.of(
+                    Play.class,
+                    ListLessons.class,
+                    ShowExercise.class,
+                    TestProgram.class,
+                    Validate.class,
+                    WritePhrases.class,
+                    Rehearse.class,
+                    Compare.class,
+                    Handout.class,
+                    Answers.class,
+                    Serve.class,
+                    Watch.class,
+                    Kafka.class,
+                    Export.class,
+                    Simulate.class);
+
     /// The lesson that is played when no window can open.
     private static final String LESSON = "kill-the-leader";
 
@@ -174,7 +175,7 @@ public final class VitrineCommand implements Callable<Integer> {
                 return report(e, true, err);
             }
         }
-        return new CommandLine(new VitrineCommand())
+        return commandLine(args)
                 .setOut(out)
                 .setErr(err)
                 .setUsageHelpAutoWidth(true)
@@ -190,6 +191,20 @@ public final class VitrineCommand implements Callable<Integer> {
                 .setExecutionExceptionHandler((failure, failed, ignored) ->
                         report(failure, wantsWindow(failed.getCommand()), err))
                 .execute(args);
+    }
+
+    /// Has only the subcommand that the arguments begin with, because picocli needs time to read
+    /// the options of each. Otherwise it has all.
+    private static CommandLine commandLine(String[] args) {
+        CommandLine line = new CommandLine(new VitrineCommand());
+        SUBCOMMANDS.stream()
+                .filter(each ->
+                        args.length > 0 && each.getAnnotation(Command.class).name().equals(args[0]))
+                .findFirst()
+                .<List<Class<?>>>map(List::of)
+                .orElse(SUBCOMMANDS)
+                .forEach(line::addSubcommand);
+        return line;
     }
 
     private static boolean wantsWindow(Object command) {
