@@ -76,7 +76,8 @@ public final class StageLight {
         }
     }
 
-    private static Drawing withRings(Drawing drawing, List<OutputValue> values) {
+    /// A copy of a drawing with rings around the subjects of these values.
+    public static Drawing withRings(Drawing drawing, List<OutputValue> values) {
         List<Shape> shapes = new ArrayList<>(drawing.shapes());
         List<Box> rings =
                 values.stream()

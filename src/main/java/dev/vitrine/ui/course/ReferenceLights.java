@@ -5,13 +5,10 @@ import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.ReferenceModel;
 
 import javafx.scene.input.MouseEvent;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.List;
@@ -24,13 +21,18 @@ final class ReferenceLights {
     private final ReferenceModel references;
     private final DrawingView stage;
 
-    ReferenceLights(LessonModel lesson, DrawingView stage) {
+    private ReferenceLights(LessonModel lesson, DrawingView stage) {
         this.lesson = lesson;
         this.references = lesson.references();
         this.stage = stage;
-        stage.setOnDrawn(this::update);
-        stage.addEventHandler(MouseEvent.MOUSE_MOVED, this::light);
-        stage.addEventHandler(MouseEvent.MOUSE_EXITED, event -> references.litProperty().set(null));
+    }
+
+    static void install(LessonModel lesson, DrawingView stage) {
+        ReferenceLights lights = new ReferenceLights(lesson, stage);
+        stage.setOnDrawn(lights::update);
+        stage.addEventHandler(MouseEvent.MOUSE_MOVED, lights::light);
+        stage.addEventHandler(
+                MouseEvent.MOUSE_EXITED, _ -> lights.references.litProperty().set(null));
     }
 
     private void light(MouseEvent event) {
@@ -40,16 +42,6 @@ final class ReferenceLights {
                 .set(
                         ReferencedElements.at(
                                 event.getX(), event.getY(), lesson.shownReferences(), elements));
-    }
-
-    /// The reference under the mouse. If there is none and the test has failed, the first shown
-    /// reference.
-    @Nullable Reference lit() {
-        boolean hasFailed = lesson.challenge().stateProperty().get() == State.FAILED;
-        Reference pointed = references.litProperty().get();
-        return pointed == null && hasFailed && lesson.challenge().hasVerdict()
-                ? lesson.shownReferences().stream().findFirst().orElse(null)
-                : pointed;
     }
 
     /// Updates the colours after each new drawing. A reference keeps its colour while its element

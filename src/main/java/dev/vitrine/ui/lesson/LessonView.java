@@ -68,9 +68,9 @@ public final class LessonView extends BorderPane {
     /// The strip's share of the height in a narrow window.
     private static final double NARROW_SHARE = 0.31;
 
-    private static final double ENDING_SHARE = 0.5;
+    static final double ENDING_SHARE = 0.5;
     private static final double CODE_SHARE = 0.62;
-    private static final double CHALLENGE_SHARE = 0.335;
+    static final double CHALLENGE_SHARE = 0.335;
     private static final double DIAGNOSIS_SHARE = 0.38;
 
     /// The smallest font size of a drawing.
@@ -297,7 +297,7 @@ public final class LessonView extends BorderPane {
         strip.minHeightProperty()
                 .bind(
                         Bindings.createDoubleBinding(
-                                () -> Math.floor(getHeight() * stripShare()),
+                                () -> Math.floor(getHeight() * stripShare(model, narrow.get())),
                                 heightProperty(),
                                 narrow,
                                 model.lessonProperty(),
@@ -347,12 +347,12 @@ public final class LessonView extends BorderPane {
         return title.visibleProperty();
     }
 
-    private double stripShare() {
+    static double stripShare(LessonModel model, boolean isNarrow) {
         Lesson lesson = model.lessonProperty().get();
         if (lesson != null && lesson.diagnosis() != null) {
             return DIAGNOSIS_SHARE;
         }
-        return narrow.get() ? NARROW_SHARE : STRIP_SHARE;
+        return isNarrow ? NARROW_SHARE : STRIP_SHARE;
     }
 
     /// Whether the window is narrow, so that the parts are stacked vertically.
@@ -390,9 +390,12 @@ public final class LessonView extends BorderPane {
         if (isLecture) {
             getStyleClass().add(LessonStyles.LECTURE);
         }
-        double scaleMin = isLecture ? LessonStyles.SMALLEST_IN_LECTURE / SMALLEST_DRAWN : 1;
-        stage.setScaleMin(scaleMin);
-        scaledPicture.setScaleMin(scaleMin);
+        stage.setScaleMin(scaleMin(isLecture));
+        scaledPicture.setScaleMin(scaleMin(isLecture));
+    }
+
+    static double scaleMin(boolean isLecture) {
+        return isLecture ? LessonStyles.SMALLEST_IN_LECTURE / SMALLEST_DRAWN : 1;
     }
 
     private void arrange() {

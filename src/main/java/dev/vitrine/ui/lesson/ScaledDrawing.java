@@ -1,6 +1,5 @@
 package dev.vitrine.ui.lesson;
 
-import dev.vitrine.picture.sides.SidesLayout;
 import dev.vitrine.ui.draw.DrawingView;
 
 import javafx.scene.layout.Region;
@@ -8,15 +7,6 @@ import javafx.scene.transform.Scale;
 
 /// Scales a drawing up, so that it can be read from the back of a classroom.
 final class ScaledDrawing extends Region {
-    /// The size of a drawing at 100 %.
-    private static final double WIDTH = 1_000;
-
-    private static final double HEIGHT = 440;
-    private static final double SCALE_MAX = 2;
-
-    /// The decrement of the scale in the search for a scale that shows all details.
-    private static final double SCALE_STEP = 0.02;
-
     private final DrawingView drawing;
     private LessonView.Room room = (width, height) -> 0;
     private final Scale scale = new Scale(1, 1);
@@ -72,25 +62,8 @@ final class ScaledDrawing extends Region {
         }
     }
 
-    /// Computes the largest scale that fits. If [#scaleMin] is larger, the scale grows towards it
-    /// as far as the drawing loses no detail.
     private double computeScale() {
-        double width = hasSides ? SidesLayout.WIDTH : WIDTH;
-        double height = hasSides ? SidesLayout.HEIGHT : HEIGHT;
-        double fitting = Math.clamp(Math.min(getWidth() / width, height() / height), 1, SCALE_MAX);
-        if (fitting >= scaleMin) {
-            return fitting;
-        }
-        int most = detail(fitting);
-        double times = scaleMin;
-        while (times > fitting && detail(times) < most) {
-            times -= SCALE_STEP;
-        }
-        return Math.max(times, fitting);
-    }
-
-    private int detail(double times) {
-        return room.detail(Math.floor(getWidth() / times), Math.floor(height() / times));
+        return StageRoom.of(getWidth(), height(), hasSides, scaleMin, room).scale();
     }
 
     /// @param factor window pixels per pixel of this node

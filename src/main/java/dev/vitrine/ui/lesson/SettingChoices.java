@@ -29,7 +29,7 @@ import java.util.function.BiConsumer;
 /// topic and so on has a card with the values to choose from. After the test, the verdict is above
 /// the cards.
 final class SettingChoices extends VBox {
-    private static final double WIDTH = 250;
+    static final double WIDTH = 250;
     private static final double CARD_GAP = 12;
     private static final PseudoClass PASSED = PseudoClass.getPseudoClass("passed");
 

@@ -19,6 +19,7 @@ import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.picture.sides.SidesLayout;
+import dev.vitrine.ui.course.StepOnStage;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.handout.Figure;
@@ -108,9 +109,7 @@ public final class LessonStage implements LessonTranscript.Stage {
     @Override
     public void follow(ViewDirective.Resolved directive) {
         if (directive.selected() != null) {
-            // A group that the lesson asks about is shown in full, also in the next steps.
-            selected =
-                    directive.selected() instanceof Subject.OfGroup ? directive.selected() : null;
+            selected = StepOnStage.selectionOf(directive);
         }
     }
 

@@ -6,21 +6,25 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.frames.AnswerMarks;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.scene.UndrawnRecords;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.signs.Dropped;
 import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.support.text.Language;
+import dev.vitrine.support.text.Texts;
+import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.lesson.SmallScreen;
 import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.still.LessonScreenshots.Format;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +35,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Checks that the stage shows the target of each reference whenever the student reads its text,
-/// and the spots that answer a question. It also checks each picture for overlaps and jumps.
-public final class ReferenceCheck extends StillLesson {
-    private static final Format LAPTOP = new Format(1_280, 720, Theme.LIGHT, false);
-    private static final Format PROJECTOR = new Format(1_280, 720, Theme.LIGHT, true);
+/// and the spots that answer a question. It also checks each picture for overlaps and jumps. It
+/// builds no window.
+public final class ReferenceCheck extends LessonMoments {
+    private static final int CHANGES_MAX = 1_000;
+
+    private final StillStage still;
+
+    /// The changes of the model since the last picture. They are made together, because the cluster
+    /// pauses for each visit to the JavaFX thread.
+    private final List<Runnable> changes = new ArrayList<>();
 
     private final String where;
     private final boolean isProjector;
@@ -83,19 +93,19 @@ public final class ReferenceCheck extends StillLesson {
     private ReferenceCheck(
             Audience next,
             PlayedLesson played,
-            LessonLibrary library,
-            Format format,
+            StillStage still,
             Listener listener,
             Set<List<Object>> said) {
-        super(next, played, library, format);
+        super(next, played, still.model());
+        this.still = still;
         this.reportedProblems = said;
         this.isPuzzle = played.lesson().isPuzzle();
+        this.isProjector = still.model().lectureProperty().get();
         this.where =
-                format.isLecture()
+                isProjector
                         ? "on a projector"
-                        : "at " + format.width() + "x" + format.height();
+                        : "at " + SmallScreen.WIDTH + "x" + SmallScreen.HEIGHT;
         this.listener = listener;
-        this.isProjector = format.isLecture();
     }
 
     /// Plays a lesson, and checks it on a small laptop and on a projector.
@@ -104,13 +114,7 @@ public final class ReferenceCheck extends StillLesson {
     public static LessonOutcome play(
             PlayedLesson played, Audience audience, LessonLibrary library, Listener listener)
             throws InterruptedException {
-        Set<List<Object>> said = new HashSet<>();
-        try (StillLesson laptop =
-                        new ReferenceCheck(audience, played, library, LAPTOP, listener, said);
-                StillLesson projector =
-                        new ReferenceCheck(laptop, played, library, PROJECTOR, listener, said)) {
-            return played.play(projector);
-        }
+        return play(played, audience, library, listener, List.of(false, true));
     }
 
     /// Plays a lesson, and checks it only on a small laptop. That takes half the time of checking
@@ -118,27 +122,77 @@ public final class ReferenceCheck extends StillLesson {
     public static LessonOutcome playOnLaptop(
             PlayedLesson played, Audience audience, LessonLibrary library, Listener listener)
             throws InterruptedException {
-        try (StillLesson laptop =
-                new ReferenceCheck(audience, played, library, LAPTOP, listener, new HashSet<>())) {
-            return played.play(laptop);
+        return play(played, audience, library, listener, List.of(false));
+    }
+
+    /// @param screens for each screen, whether it is a projector
+    private static LessonOutcome play(
+            PlayedLesson played,
+            Audience audience,
+            LessonLibrary library,
+            Listener listener,
+            List<Boolean> screens)
+            throws InterruptedException {
+        Texts.use(library.phrases());
+        try {
+            Set<List<Object>> said = new HashSet<>();
+            TextMeasure measure = HeadlessDrawing.of(FontMeasure::new);
+            Audience all = audience;
+            for (boolean isProjector : screens) {
+                StillStage still =
+                        HeadlessDrawing.of(
+                                () -> new StillStage(played, library, isProjector, measure));
+                all = new ReferenceCheck(all, played, still, listener, said);
+            }
+            return played.play(all);
+        } finally {
+            Texts.use(Language.ENGLISH);
         }
     }
 
     @Override
-    void lookAt(String name, StillWindow window) {
-        HeadlessDrawing.of(() -> problems(name, window)).forEach(listener::unseen);
-        Drawing stage = HeadlessDrawing.of(() -> window.stage().drawing());
+    void follow(ViewDirective.Resolved directive) {
+        still.follow(directive);
+    }
+
+    @Override
+    void show(PlayedLesson.State state) {
+        HeadlessDrawing.run(() -> {
+            makeChanges();
+            still.show(state);
+        });
+    }
+
+    @Override
+    void changeWindow(Runnable change) {
+        changes.add(change);
+        if (changes.size() >= CHANGES_MAX) {
+            super.changeWindow(this::makeChanges);
+        }
+    }
+
+    private void makeChanges() {
+        List<Runnable> due = List.copyOf(changes);
+        changes.clear();
+        due.forEach(Runnable::run);
+    }
+
+    @Override
+    void lookAt(String name) {
+        StillStage.Picture picture = HeadlessDrawing.of(still::draw);
+        HeadlessDrawing.of(() -> problems(name, picture)).forEach(listener::unseen);
+        Drawing stage = picture.drawing();
         StageMeasure now = new StageMeasure(stage);
         ClientMoves clients = new ClientMoves(stage, shown());
         String moment = "In step %s %s, ".formatted(name, where);
         now.warnings().forEach(warning -> listener.crowded(moment + warning));
-        boolean hasOutput = !window.model().references().outputsProperty().get().isEmpty();
+        boolean hasOutput = !still.model().references().outputsProperty().get().isEmpty();
         Box area = new Box(0, 0, stage.width(), stage.height());
         boolean makesRoom = (hasOutput || hadOutput) && !area.equals(areaBefore);
         hadOutput = hasOutput;
         areaBefore = area;
         // Nobody sees a hidden stage move.
-        boolean isHidden = window.model().diagnosis().isHidden();
+        boolean isHidden = still.model().diagnosis().isHidden();
         // The controls can add any number of records.
         if (before != null
                 && !isHidden
@@ -183,16 +237,16 @@ public final class ReferenceCheck extends StillLesson {
         }
     }
 
-    private List<String> problems(String name, StillWindow window) {
-        DrawingView stage = window.stage();
-        Box visible = new Box(0, 0, stage.getWidth(), stage.getHeight());
+    private List<String> problems(String name, StillStage.Picture picture) {
+        List<DrawnElement> elements = picture.drawing().elements();
+        Box visible = picture.visible();
         // The code page scales the whole stage down, as the last page does, so use the scale of the
         // last step.
-        double scale = name.equals(CODE) ? stepScale : stage.getLocalToSceneTransform().getMxx();
+        double scale = name.equals(CODE) ? stepScale : picture.scale();
         stepScale = scale;
         List<String> problems = new ArrayList<>();
-        for (Reference each : window.model().shownReferences()) {
-            ReferencedElements named = ReferencedElements.of(each, stage.drawing().elements());
+        for (Reference each : still.model().shownReferences()) {
+            ReferencedElements named = ReferencedElements.of(each, elements);
             named.problem(visible, scale)
                     .filter(problem -> reportedProblems.add(List.of(name, each, problem)))
                     .ifPresent(problem ->
@@ -206,30 +260,28 @@ public final class ReferenceCheck extends StillLesson {
                                                     problem,
                                                     isPuzzle
                                                             ? named.advice(
-                                                                    stage.drawing().elements(),
+                                                                    elements,
                                                                     "Refer to it in the explain of"
                                                                         + " the move that makes it"
                                                                         + " true, and give that"
                                                                         + " move a longer pauseMs.")
-                                                            : named.advice(
-                                                                    stage.drawing().elements()))));
-            if (each.ends().size() > 1
-                    && named.isDropped(Dropped.DropReason.NO_ARROW, stage.drawing().elements())) {
+                                                            : named.advice(elements))));
+            if (each.ends().size() > 1 && named.isDropped(Dropped.DropReason.NO_ARROW, elements)) {
                 listener.crowded(
                         "In step %s %s, the arrow of \"%s\" has no room, so only its word is shown. Use a shorter word, or two things that are further apart."
                                 .formatted(name, where, each.phrase()));
             }
         }
-        new UndrawnRecords(stage.drawing().elements())
-                .in(window.model().shownReferences())
+        new UndrawnRecords(elements)
+                .in(still.model().shownReferences())
                 .forEach(missing ->
                         listener.crowded(
                                 "In step %s %s, %s. Refer to their offsets, so that the log stays at them, or use fewer records."
                                         .formatted(name, where, missing)));
-        ShownQuestion asked = window.model().questionProperty().get();
+        ShownQuestion asked = still.model().questionProperty().get();
         if (asked != null && asked.waits()) {
             List<OutputValue> values =
-                    window.model().references().outputsProperty().get().stream()
+                    still.model().references().outputsProperty().get().stream()
                             .flatMap(output -> output.values().stream())
                             .toList();
             for (ShownQuestion.Choice choice : asked.choices()) {
@@ -245,8 +297,7 @@ public final class ReferenceCheck extends StillLesson {
         if (asked != null && asked.waits() && asked.votes() == null) {
             asked.spots().values().stream()
                     .filter(spot ->
-                            AnswerMarks.boxes(spot, stage.drawing().elements()).stream()
-                                    .noneMatch(visible::overlaps))
+                            AnswerMarks.boxes(spot, elements).stream().noneMatch(visible::overlaps))
                     .map(spot ->
                             "Step %s lets the student click %s, but %s the stage does not show it."
                                     .formatted(name, AnswerMarks.nameOf(spot), where))

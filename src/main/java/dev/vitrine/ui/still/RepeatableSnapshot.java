@@ -6,6 +6,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Link;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
+import dev.vitrine.picture.scene.ReceivedRecords;
 
 import java.util.List;
 
@@ -125,5 +126,26 @@ public final class RepeatableSnapshot {
                 client.delivery(),
                 client.run(),
                 client.outside());
+    }
+
+    /// The records that consumers have received, without those whose order differs from run to run.
+    ///
+    /// @param varies whether the whole picture differs, so that nothing has to be left out
+    static ReceivedRecords received(ReceivedRecords all, Snapshot snapshot, boolean varies) {
+        return (consumer, count, recordsMax) ->
+                varies || readsOnePartition(consumer, snapshot)
+                        ? all.newest(consumer, count, recordsMax)
+                        : List.of();
+    }
+
+    /// Only with one partition is the order of received records repeatable.
+    private static boolean readsOnePartition(String consumer, Snapshot snapshot) {
+        ClientView client = snapshot.client(consumer);
+        return client != null
+                && snapshot.partitions().stream()
+                                .filter(partition ->
+                                        client.topics().contains(partition.id().topic()))
+                                .count()
+                        == 1;
     }
 }

@@ -3,11 +3,9 @@ package dev.vitrine.ui.still;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.shapes.Box;
@@ -38,10 +36,8 @@ import javafx.scene.Node;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// An off-screen lesson window for still pictures. It leaves out the parts that differ between two
@@ -120,11 +116,7 @@ final class StillWindow implements AutoCloseable {
     void show(Snapshot snapshot, boolean varies) {
         this.varies = varies;
         hidePorts();
-        ReceivedRecords received =
-                (consumer, count, recordsMax) ->
-                        varies || readsOnePartition(consumer, snapshot)
-                                ? history.newest(consumer, count, recordsMax)
-                                : List.of();
+        ReceivedRecords received = RepeatableSnapshot.received(history, snapshot, varies);
         long nowMs = StillSnapshots.laterMs(snapshot);
         // Only the lesson view hides the cluster of a diagnosis, and has the verdict of a
         // challenge.
@@ -250,17 +242,6 @@ final class StillWindow implements AutoCloseable {
                 layout().hidesCluster() ? List.of() : List.of(stage().description()));
     }
 
-    /// Only with one partition is the order of received records repeatable.
-    private static boolean readsOnePartition(String consumer, Snapshot snapshot) {
-        ClientView client = snapshot.client(consumer);
-        return client != null
-                && snapshot.partitions().stream()
-                                .filter(partition ->
-                                        client.topics().contains(partition.id().topic()))
-                                .count()
-                        == 1;
-    }
-
     private Box stageArea() {
         // The parent scales the stage, and its bounds are whole pixels.
         return areaOf(stage().getParent());
@@ -272,12 +253,7 @@ final class StillWindow implements AutoCloseable {
     }
 
     void hidePorts() {
-        Set<Term> known = model().termsProperty().get();
-        if (known != null && known.contains(Term.PORT)) {
-            Set<Term> others = new LinkedHashSet<>(known);
-            others.remove(Term.PORT);
-            model().termsProperty().set(others);
-        }
+        LessonMoments.hidePorts(model());
     }
 
     @Override
