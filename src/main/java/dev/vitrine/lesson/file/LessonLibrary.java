@@ -278,8 +278,7 @@ public final class LessonLibrary {
 
     /// The file of a lesson, by its id.
     public Optional<Path> find(String id) {
-        int place = ids().indexOf(id);
-        return place < 0 ? Optional.empty() : Optional.of(files().get(place));
+        return files().stream().filter(file -> idOf(file).equals(id)).findFirst();
     }
 
     /// The id that is most similar to a misspelt one.

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.lesson;
 
+import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Turn;
 import dev.vitrine.ui.model.LessonModel;
@@ -7,6 +8,8 @@ import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.TrialModel;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.function.Supplier;
 
 /// Computes the room that a wide [LessonView] leaves for its stage, without building the view. On
 /// the JavaFX thread.
@@ -39,12 +42,15 @@ public final class SmallScreen {
 
     private final LessonModel model;
     private final boolean hasSides;
+    private final Supplier<Glossary> glossary;
 
     /// Null until it is needed.
     private @Nullable StripGauge gauge;
 
     /// @param hasSides whether the stage shows two clusters
-    public SmallScreen(LessonModel model, boolean hasSides) {
+    /// @param glossary is read only if a strip has to be laid out
+    public SmallScreen(LessonModel model, boolean hasSides, Supplier<Glossary> glossary) {
+        this.glossary = glossary;
         this.model = model;
         this.hasSides = hasSides;
     }
@@ -77,6 +83,7 @@ public final class SmallScreen {
 
     private StripGauge gauge() {
         if (gauge == null) {
+            model.glossaryProperty().set(glossary.get());
             gauge = new StripGauge(model, WIDTH, HEIGHT);
         }
         return gauge;

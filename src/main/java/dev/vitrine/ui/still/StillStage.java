@@ -57,7 +57,6 @@ final class StillStage {
     StillStage(PlayedLesson played, LessonLibrary library, boolean isLecture, TextMeasure measure) {
         this.measure = measure;
         model.languageProperty().set(library.phrases());
-        model.glossaryProperty().set(library.glossary());
         model.setLecture(isLecture);
         history = played.received();
         layout.setContents(StillRecords.of(played::data));
@@ -70,7 +69,7 @@ final class StillStage {
                                 both,
                                 StillRecords.of(played::rightData),
                                 played.receivedOnRight());
-        screen = new SmallScreen(model, sides != null);
+        screen = new SmallScreen(model, sides != null, library::glossary);
     }
 
     LessonModel model() {
