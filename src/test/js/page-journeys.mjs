@@ -60,6 +60,7 @@ export async function takeLesson (page, lesson, isLaptop, look, answersFile) {
   /** @type {boolean[]} */
   const given = []
   const replayed = lesson.moments.filter(each => each.isResult).sort((a, b) => a.shots.length - b.shots.length)[0]
+  const withPhases = lesson.moments.find(each => new Set(each.shots.map(shot => shot.caption)).size > 3)
   const withTerm = lesson.moments.find(each => each.views[''].text.includes('data-term'))
   const withPhrase = lesson.moments.find(each => each.views[''].wide?.spots.includes('data-phrase="0"') && each.views[''].text.includes('data-phrase="0"'))
   // The test decides when the next frame comes.
@@ -76,6 +77,7 @@ export async function takeLesson (page, lesson, isLaptop, look, answersFile) {
       assert.equal(await page.getAttribute('#verdict', 'class'), given.at(-1) ? 'good' : 'bad')
     }
     if (moment === replayed) await checkAgain(page, moment)
+    if (moment === withPhases) await checkPhases(page, moment)
     if (moment === withTerm) await checkTerm(page)
     if (moment === withPhrase) await checkPhrase(page)
     if (moment.name === 'code') await checkCode(page)
@@ -106,9 +108,49 @@ export async function takeLesson (page, lesson, isLaptop, look, answersFile) {
  */
 async function passMovement (page, moment, watches) {
   assert.equal(await page.isVisible('#again'), false, 'the result comes before the movement')
-  if (watches) await letPlay(page, moment)
+  if (watches || moment.waits) await letPlay(page, moment)
   // A double click must not skip the result, too.
   else await click(page, '#main', 2)
+}
+
+/**
+ * Shows a step again, and goes through its phases by keys and by a click.
+ * @param {Page} page
+ * @param {Moment} moment
+ */
+async function checkPhases (page, moment) {
+  const text = await page.innerText('#text')
+  await click(page, '#again')
+  await page.keyboard.press('ArrowRight')
+  assert.ok(await page.isVisible('#said') && !await page.isVisible('#text'), 'the phase does not speak alone')
+  if (moment.waits) {
+    const said = await page.innerText('#said')
+    for (let ms = 0; ms <= moment.shots.length * 40; ms += 500) await page.clock.fastForward(500)
+    assert.equal(await page.innerText('#said'), said, 'the phase does not wait')
+  }
+  await stepThroughPhases(page)
+  for (let i = 0; i < moment.shots.length && await page.isVisible('#said'); i++) await page.keyboard.press('ArrowRight')
+  assert.equal(await page.getAttribute('#player', 'data-moment'), moment.name, 'the last phase does not lead to the result')
+  assert.equal(await page.innerText('#text'), text)
+  assert.equal(await page.isVisible('#caption'), false)
+}
+
+/**
+ * The page shows the first phase of an episode.
+ * @param {Page} page
+ */
+async function stepThroughPhases (page) {
+  const current = () => page.getAttribute('#phases [aria-current=step]', 'aria-label')
+  const first = await current()
+  const room = await page.locator('#controls').boundingBox()
+  if (await page.locator('#phases button').count() < 2) return
+  await page.keyboard.press('ArrowRight')
+  assert.notEqual(await current(), first, '→ does not go to the next phase')
+  assert.deepEqual(await page.locator('#controls').boundingBox(), room, 'the controls move with the sentence')
+  await page.keyboard.press('ArrowLeft')
+  assert.equal(await current(), first, '← does not go to the previous phase')
+  await click(page, '#phases button:nth-child(2)')
+  assert.equal(await page.getAttribute('#phases button:nth-child(2)', 'aria-current'), 'step')
 }
 
 /**
@@ -121,6 +163,7 @@ async function letPlay (page, moment) {
   for (let ms = 0; ms <= Math.max(moment.shots.length, moment.narrowShots.length) * 40; ms += 500) {
     seen.add(await page.innerHTML('#pictures'))
     await page.clock.fastForward(500)
+    if (moment.waits && await page.isVisible('#said')) await click(page, '#main')
   }
   return seen.add(await page.innerHTML('#pictures')).size
 }
@@ -266,6 +309,10 @@ export async function takeRun (page, look) {
   await page.clock.pauseAt(Date.now() + 60_000)
   await look('start')
   assert.equal(await place(), Number(await page.getAttribute('#main', 'data-first')))
+  await page.fill('#time', '0')
+  await page.focus('#main')
+  await page.keyboard.press('ArrowRight')
+  if (await place() > 0) await stepThroughPhases(page)
   await page.fill('#time', '0')
   await click(page, '#main')
   await page.clock.fastForward(400)

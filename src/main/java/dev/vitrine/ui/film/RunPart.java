@@ -27,19 +27,14 @@ public record RunPart(long fromMs, long toMs, boolean hasContents) {
                 MINUTES_MAX);
     }
 
-    /// Returns the number of frames. The first frame shows the beginning, and the last frame the
-    /// end.
+    /// Returns the number of frames without slow motion.
     public int frames() {
         return frameAt(toMs) + 1;
     }
 
-    /// Returns the index of the first frame at or after a time.
+    /// Returns the index of the first frame at or after a time, without slow motion.
     public int frameAt(long ms) {
         return (int) Math.ceilDiv(Math.max(0, ms - fromMs), FRAME_MS);
-    }
-
-    public long atMs(int frame) {
-        return Math.min(toMs, fromMs + (long) frame * FRAME_MS);
     }
 
     /// Returns the notice on whether the page contains keys and values. It appears before the

@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
+import dev.vitrine.lesson.Pace;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
@@ -151,6 +152,9 @@ public class LessonFilming extends StillLesson {
     void film(RunSpan span, PageFormat format) {
         Direction direction =
                 HeadlessDrawing.of(() -> window().layout().director().ofLessonView(true, 1));
+        if (direction.pace() == Pace.WAIT) {
+            page.waitAtPhases();
+        }
         HeadlessDrawing.run(frames::beginClip);
         played.clip(span)
                 .frames(direction, paces, RunPart.FRAME_MS)
@@ -164,7 +168,7 @@ public class LessonFilming extends StillLesson {
     }
 
     void addFrame(PageFormat format, Drawing frame) {
-        page.addFrame(format, frame);
+        page.addFrame(format, frame, frames.shown());
     }
 
     @Override

@@ -90,6 +90,11 @@ final class LessonFrames {
         layout.show(shown.at(shown.frameMs(), frameMs));
     }
 
+    /// The frame that the next drawing shows. For any thread that has waited for [#show].
+    Frame shown() {
+        return shown;
+    }
+
     private void readFrom(Function<Side, RecordContents> contents) {
         layout.setRecords(contents.apply(left), received);
         if (right != null) {

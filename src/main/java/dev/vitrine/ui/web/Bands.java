@@ -11,6 +11,7 @@ import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -131,6 +132,27 @@ final class Bands {
                 .forEach(log -> all.keepCaption(log.inset(TOUCH), log));
         all.keepTopics(drawing);
         drawing.elements().stream()
+                .filter(each -> CARDS.contains(each.role()))
+                .forEach(all::keepHeading);
+        return List.copyOf(all.bands);
+    }
+
+    /// The bands of a phase. What its episode has changed is folded last.
+    ///
+    /// @param calm the drawing before the episode
+    /// @param lead the drawing with the phase's message half way; empty without a message
+    static List<Band> ofPhase(Drawing calm, Drawing lead, Drawing result) {
+        Set<Shape> known = new HashSet<>(LayoutFaults.flat(calm.shapes()));
+        List<Box> changes =
+                Stream.of(lead, result)
+                        .flatMap(each -> LayoutFaults.flat(each.shapes()).stream())
+                        .filter(shape -> !known.contains(shape))
+                        .flatMap(Bands::solid)
+                        .toList();
+        Bands all = new Bands();
+        all.bands.addAll(of(result, changes, List.of(), false));
+        changes.forEach(each -> all.raise(each, NAMED, 1));
+        result.elements().stream()
                 .filter(each -> CARDS.contains(each.role()))
                 .forEach(all::keepHeading);
         return List.copyOf(all.bands);

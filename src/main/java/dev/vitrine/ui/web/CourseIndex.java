@@ -85,8 +85,8 @@ final class CourseIndex {
 
     private void firstScreen(Html html, LessonPage page) {
         frames.writeTo(html);
-        html.open("div", "id", "strip")
-                .open("div", "id", "text", "role", "status")
+        page.captions().writeTo(html.open("div", "id", "strip"));
+        html.open("div", "id", "text", "role", "status")
                 .text(
                         "p",
                         say(

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.web;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -25,6 +27,7 @@ record LessonData(
     ///   format
     /// @param isResult whether the animation shows what the step did. Otherwise only the layout
     ///   changes
+    /// @param waits whether the animation stops at the end of each phase
     /// @param views by the student's answer; the empty key stands for all other answers
     record Moment(
             String name,
@@ -35,19 +38,18 @@ record LessonData(
             List<Shot> shots,
             List<Shot> narrowShots,
             boolean isResult,
+            boolean waits,
             Map<String, View> views) {}
 
-    /// @param news the line on what just happened
-    record Shot(int frame, String news) {}
+    /// @param caption its number in [PageCaptions]
+    /// @param bands of the phase that begins with this shot; null if none begins
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    record Shot(int frame, int caption, @Nullable List<Bands.Band> bands) {}
 
     /// @param wide null while a diagnosis hides the stage, like `narrow`
     /// @param text HTML
     record View(
-            @Nullable Picture wide,
-            @Nullable Picture narrow,
-            String news,
-            String text,
-            List<String> inWords) {}
+            @Nullable Picture wide, @Nullable Picture narrow, String text, List<String> inWords) {}
 
     /// @param spots HTML
     record Picture(int frame, String spots, List<Bands.Band> bands) {}

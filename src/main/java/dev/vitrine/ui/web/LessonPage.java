@@ -8,6 +8,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.shapes.Box;
@@ -43,10 +44,6 @@ import java.util.stream.Stream;
 /// Collects the moments of a lesson from the model of its window, and writes them as a web page.
 /// Only one thread at a time may use it.
 public final class LessonPage {
-    /// Further equal frames are dropped from an animation. Nobody wants to watch a wait in which
-    /// nothing changes.
-    private static final int EQUAL_FRAMES_MAX = 15;
-
     /// Stands for any wrong answer that has no spot on the stage.
     private static final long OTHER_ANSWER = Long.MIN_VALUE;
 
@@ -59,10 +56,11 @@ public final class LessonPage {
     private final List<Moment> moments = new ArrayList<>();
     private final Map<String, Asked> questions = new LinkedHashMap<>();
     private final Set<String> variations = new LinkedHashSet<>();
-    private final Map<PageFormat, List<Shot>> shots = new EnumMap<>(PageFormat.class);
+    private final Map<PageFormat, Movement> movements = new EnumMap<>(PageFormat.class);
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<String> labelFaults = new LinkedHashSet<>();
-    private int equalFrames;
+    private final PageCaptions captions = new PageCaptions();
+    private boolean waits;
     private String desk = "";
     private String advice = "";
 
@@ -74,20 +72,21 @@ public final class LessonPage {
     }
 
     /// Adds a frame to the animation that leads to the next moment.
-    public void addFrame(PageFormat format, Drawing drawing) {
+    ///
+    /// @param frame the playback's frame that the drawing shows
+    public void addFrame(PageFormat format, Drawing drawing, Frame frame) {
         frames.checkSize();
-        List<Shot> shots = this.shots.computeIfAbsent(format, _ -> new ArrayList<>());
-        Shot shot =
-                new Shot(
-                        frames.add(
-                                format == PageFormat.NARROW
-                                        ? withoutIdleButtons(drawing)
-                                        : drawing),
-                        model.spokenProperty().get().text());
-        equalFrames = !shots.isEmpty() && shots.getLast().equals(shot) ? equalFrames + 1 : 0;
-        if (equalFrames < EQUAL_FRAMES_MAX) {
-            shots.add(shot);
-        }
+        movement(format)
+                .add(format == PageFormat.NARROW ? withoutIdleButtons(drawing) : drawing, frame);
+    }
+
+    private Movement movement(PageFormat format) {
+        return movements.computeIfAbsent(format, _ -> new Movement(frames, captions));
+    }
+
+    /// Lets the animation that leads to the next moment stop at the end of each phase.
+    public void waitAtPhases() {
+        waits = true;
     }
 
     /// Sets the counts and outputs that a diagnosis shows in place of the stage from now on.
@@ -133,7 +132,7 @@ public final class LessonPage {
         views.put("", view(step, stage));
         model.questionProperty().set(asked);
         int chapter = model.chapterProperty().get();
-        List<Shot> wide = shots.getOrDefault(PageFormat.WIDE, List.of());
+        List<Shot> wide = movement(PageFormat.WIDE).shots();
         boolean moves = wide.stream().distinct().count() > 1;
         moments.add(
                 new Moment(
@@ -143,10 +142,12 @@ public final class LessonPage {
                         button(),
                         asks,
                         moves ? wide : List.of(),
-                        moves ? shots.getOrDefault(PageFormat.NARROW, List.of()) : List.of(),
+                        moves ? movement(PageFormat.NARROW).shots() : List.of(),
                         isResult && moves,
+                        waits,
                         views));
-        shots.clear();
+        movements.clear();
+        waits = false;
     }
 
     /// The answers that change what the student sees.
@@ -182,8 +183,7 @@ public final class LessonPage {
 
     private View view(String step, Function<PageFormat, Drawing> stage) {
         if (model.diagnosis().isHidden()) {
-            return new View(
-                    null, null, "", desk + StepText.of(model, lesson, List.of()), List.of());
+            return new View(null, null, desk + StepText.of(model, lesson, List.of()), List.of());
         }
         Drawing narrow = withoutIdleButtons(stage.apply(PageFormat.NARROW));
         Drawing wide = stage.apply(PageFormat.WIDE);
@@ -196,7 +196,6 @@ public final class LessonPage {
                         frames.add(closeUps),
                         closeUps.drawing(),
                         closeUps.parts().stream().map(CloseUps.Part::to).toList()),
-                model.spokenProperty().get().text(),
                 StepText.of(model, lesson, named(wide)),
                 description.get().lines().toList());
     }
@@ -291,8 +290,8 @@ public final class LessonPage {
                                 "title",
                                 say("Let the lesson play by itself. Any input pauses it.")));
         frames.writeTo(html);
-        html.open("div", "id", "strip")
-                .empty("div", "id", "step", "role", "group", "class", "unseen", "tabindex", "-1")
+        captions.writeTo(html.open("div", "id", "strip"));
+        html.empty("div", "id", "step", "role", "group", "class", "unseen", "tabindex", "-1")
                 .open("div", "id", "opening", "role", "group", "aria-label", lesson.title())
                 .text(
                         "p",
@@ -341,6 +340,8 @@ public final class LessonPage {
                         "main",
                         "data-skip",
                         say("Show the result"),
+                        "data-phase",
+                        say("Next phase"),
                         "data-start",
                         say("Start"))
                 .close("div")
@@ -363,6 +364,10 @@ public final class LessonPage {
 
     PageFrames frames() {
         return frames;
+    }
+
+    PageCaptions captions() {
+        return captions;
     }
 
     void writeData(Html html) {

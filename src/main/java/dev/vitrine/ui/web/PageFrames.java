@@ -145,7 +145,7 @@ public final class PageFrames {
                 "unseen",
                 "aria-label",
                 say("The picture in words"));
-        html.empty("p", "id", "news").close("div");
+        html.close("div");
         // Outside the pictures, which some steps hide.
         html.empty(
                 "p",

@@ -6,19 +6,21 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingWithoutContents;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.model.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.playback.Clip;
+import dev.vitrine.picture.playback.Direction;
+import dev.vitrine.picture.playback.EpisodePaces;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.RecordHighlight;
-import dev.vitrine.run.RecordedMoment;
-import dev.vitrine.run.RecordedRun;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.ui.film.Caption;
 import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.handout.Figure;
 import dev.vitrine.ui.handout.Html;
@@ -32,9 +34,14 @@ import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -42,26 +49,30 @@ import java.util.stream.IntStream;
 /// only draws, one frame at a time, so that a window stays responsive.
 public final class RunPage {
     private static final double WIDTH = 1_136;
-    private static final double HEIGHT = 500;
-
-    /// How long the line on what just happened stays.
-    private static final long NEWS_MS = 5_000;
+    private static final double HEIGHT = 430;
 
     /// The number of frames between two descriptions for screen readers.
     private static final int WORDS_EVERY = 25;
 
+    /// @param caption its number in [PageCaptions]
     /// @param inWords the description for screen readers; null if that of an earlier frame applies
-    private record Shot(int frame, String news, String time, @Nullable List<String> inWords) {}
+    private record Shot(int frame, int caption, String time, @Nullable List<String> inWords) {}
 
     private final RunPart part;
-    private final RecordedRun run;
+    private final Recording recording;
     private final DateTimeFormatter clock;
     private final PageFrames frames = new PageFrames(RunPart.tooLongMessage());
     private final PackedJson shots = new PackedJson();
     private final RunMarks marks;
     private final StageLayout stage = new StageLayout();
     private final FontMeasure measure = HeadlessDrawing.of(FontMeasure::new);
-    private RecordedMoment moment;
+    private final PageCaptions captions = new PageCaptions();
+
+    /// The index of the first shot for each time of the cluster.
+    private final NavigableMap<Long, Integer> places = new TreeMap<>();
+
+    private int shotCount;
+    private Frame shown = Frame.EMPTY;
     private Drawing drawing = Drawing.EMPTY;
     private String description = "";
 
@@ -70,14 +81,14 @@ public final class RunPage {
 
     private RunPage(Recording recording, RunPart part, ZoneId zone) {
         this.part = part;
-        this.run = new RecordedRun(recording);
+        this.recording = recording;
         this.clock = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(zone);
         this.marks = new RunMarks(part.fromMs());
-        this.moment = run.at(part.fromMs());
         if (part.hasContents()) {
             // Only an interactive stage shows record contents where they fit.
             stage.setOnPress(_ -> false);
-            stage.setContents(StillRecords.of(() -> moment));
+            stage.setContents(
+                    StillRecords.of(() -> Objects.requireNonNull(shown.moment().recorded())));
         }
     }
 
@@ -85,7 +96,7 @@ public final class RunPage {
     /// thread.
     ///
     /// @param zone for the times of day
-    /// @param goesOn gets the number of finished frames, and returns false to cancel
+    /// @param goesOn gets the progress, up to [RunPart#frames], and returns false to cancel
     /// @throws PageTooLargeException with the advice to choose a part
     public static Optional<String> of(
             Recording recording, String title, RunPart part, ZoneId zone, IntPredicate goesOn) {
@@ -95,31 +106,43 @@ public final class RunPage {
         try (Recording bare =
                 part.hasContents() ? null : RecordingWithoutContents.of(recording, part.toMs())) {
             RunPage page = new RunPage(bare == null ? recording : bare, part, zone);
-            for (int frame = 0; frame < part.frames(); frame++) {
-                if (!goesOn.test(frame)) {
+            Iterator<Frame> frames =
+                    Clip.of(page.recording, part.fromMs(), part.toMs(), 1)
+                            .frames(
+                                    Direction.ofRun(recording),
+                                    new EpisodePaces(),
+                                    RunPart.FRAME_MS)
+                            .iterator();
+            while (frames.hasNext()) {
+                Frame frame = frames.next();
+                if (!goesOn.test(Math.min(part.frameAt(frame.nowMs()), part.frames() - 1))) {
                     return Optional.empty();
                 }
-                page.add(frame);
+                page.add(frame, !frames.hasNext());
             }
             return Optional.of(page.write(title));
         }
     }
 
-    private void add(int frame) {
+    private void add(Frame frame, boolean isLast) {
         frames.checkSize();
-        long ms = part.atMs(frame);
-        moment = run.at(ms);
-        Snapshot now = moment.snapshot();
-        marks.take(now);
+        int place = shotCount++;
+        shown = frame;
+        marks.take(frame.moment().snapshot());
+        // While the message of a phase travels, the stage does not have the phase's result yet.
+        if (frame.phase() == null || frame.phase().hasArrived()) {
+            places.putIfAbsent(frame.nowMs(), place);
+        }
+        Snapshot now = frame.snapshot();
         if (firstRecord < 0
                 && now.partitionsOfUsers().stream().anyMatch(each -> each.highWatermark() > 0)) {
-            firstRecord = frame;
+            firstRecord = place;
         }
-        boolean isAtAnEnd = frame == 0 || frame == part.frames() - 1;
+        boolean isAtAnEnd = place == 0 || isLast;
         DrawingInput input =
                 new DrawingInput(
                         now,
-                        Math.max(ms, now.atMs()),
+                        frame.nowMs(),
                         WIDTH,
                         HEIGHT,
                         DrawingView.TRAVEL_MS,
@@ -127,29 +150,38 @@ public final class RunPage {
                         RecordHighlight.NONE,
                         List.of(),
                         Theme.LIGHT.palette(),
-                        isAtAnEnd ? DrawingInput.NO_PULSE : ms - part.fromMs());
-        drawing = HeadlessDrawing.of(() -> StillRecords.settled(() -> stage.draw(input, measure)));
-        ActivityLine last = now.activity().isEmpty() ? null : now.activity().getLast();
-        boolean isDescribed = isAtAnEnd || frame % WORDS_EVERY == 0;
+                        isAtAnEnd ? DrawingInput.NO_PULSE : frame.frameMs());
+        drawing =
+                HeadlessDrawing.of(() -> {
+                    var _ = stage.show(frame);
+                    return StillRecords.settled(() -> stage.draw(input, measure));
+                });
+        boolean isDescribed = isAtAnEnd || place % WORDS_EVERY == 0;
         if (isDescribed) {
             description = HeadlessDrawing.of(() -> stage.description(input));
         }
         shots.add(
                 new Shot(
                         frames.add(drawing),
-                        last == null || ms - last.atMs() > NEWS_MS ? "" : say(last.message()),
-                        time(ms),
+                        captions.add(Caption.of(frame)),
+                        time(frame.nowMs()),
                         isDescribed ? description.lines().toList() : null));
+    }
+
+    /// The index of the first shot that shows a time of the cluster.
+    private int placeOf(long ms) {
+        Map.Entry<Long, Integer> first = places.ceilingEntry(ms);
+        return first == null ? shotCount - 1 : first.getValue();
     }
 
     /// The time in the run, and the time of day if the recording has it.
     private String time(long ms) {
-        return NumberFormats.minutes(ms - run.recording().firstMs(), 1)
+        return NumberFormats.minutes(ms - recording.firstMs(), 1)
                 + date(ms).map(at -> " · " + clock.format(at)).orElse("");
     }
 
     private Optional<Instant> date(long ms) {
-        long dateMs = moment.snapshot().traffic().dates().at(ms);
+        long dateMs = shown.moment().snapshot().traffic().dates().at(ms);
         return dateMs < 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(dateMs));
     }
 
@@ -169,6 +201,7 @@ public final class RunPage {
         Html html = new Html();
         PageParts.header(html, title, "");
         frames.writeTo(html);
+        captions.writeTo(html);
         controls(html);
         marks(html.open("div", "id", "strip"), "button");
         PageParts.footer(html.close("div"), about);
@@ -185,7 +218,7 @@ public final class RunPage {
     private int first() {
         return IntStream.concat(
                         IntStream.of(firstRecord).filter(frame -> frame >= 0),
-                        marks.inOrder().stream().mapToInt(each -> part.frameAt(each.atMs())))
+                        marks.inOrder().stream().mapToInt(each -> placeOf(each.atMs())))
                 .min()
                 .orElse(0);
     }
@@ -213,10 +246,10 @@ public final class RunPage {
                 .open("input", "id", "time", "type", "range", "aria-label", say("The shown moment"))
                 .open("div", "aria-hidden", "true");
         for (Mark each : marks.inOrder()) {
-            int frame = part.frameAt(each.atMs());
+            int frame = placeOf(each.atMs());
             String style =
                     "--share:"
-                            + frame / Math.max(1.0, part.frames() - 1)
+                            + frame / Math.max(1.0, shotCount - 1)
                             + ";color:"
                             + PageColors.of(each.isProblem() ? Colour.DANGER : Colour.MUTED);
             html.text("span", "▲", "data-shot", "" + frame, "title", each.text(), "style", style);
@@ -234,7 +267,7 @@ public final class RunPage {
                             heading,
                             time(each.atMs()) + " · " + each.text(),
                             "data-shot",
-                            "" + part.frameAt(each.atMs()),
+                            "" + placeOf(each.atMs()),
                             "class",
                             each.isProblem() ? "bad" : "")
                     .open("ul");

@@ -25,6 +25,7 @@ public final class WebPage {
                     "fold.js",
                     "speech.js",
                     "stage.js",
+                    "captions.js",
                     "work.js",
                     "saving.js",
                     "attempt.js",

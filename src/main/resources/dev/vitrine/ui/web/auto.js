@@ -18,6 +18,10 @@ export class Auto {
     this.goOn = goOn
   }
 
+  get isOn () {
+    return this.#isOn
+  }
+
   start () {
     byId('auto').onclick = () => this.#turn(!this.#isOn)
     for (const type of ['keydown', 'pointerdown', 'wheel']) {

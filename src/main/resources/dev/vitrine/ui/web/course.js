@@ -9,17 +9,19 @@ const FIRST_FRAMES_MAX = 115
  * Plays the first step of a lesson at once, and the turn of the second at a press.
  * @param {LessonData} lesson
  * @param {import('./stage.js').Stage} stage
+ * @param {import('./captions.js').Captions} captions
  */
-export function startFront (lesson, stage) {
+export function startFront (lesson, stage, captions) {
   const [first, second] = lesson.moments.filter(each => each.isResult)
   let shown = lesson.moments[lesson.moments.indexOf(second) - 1]
 
   function rest () {
-    const { wide, narrow, news } = shown.views['']
+    const { wide, narrow } = shown.views['']
     const picture = wideScreen.matches ? wide : narrow
     stage.stop()
+    captions.use([])
     byId('screen').className = wideScreen.matches ? 'wide' : 'narrow'
-    if (picture) stage.show(picture, news)
+    if (picture) stage.show(picture)
   }
 
   /**
@@ -30,11 +32,15 @@ export function startFront (lesson, stage) {
     const shots = reducedMotion.matches ? [] : wideScreen.matches ? moment.shots : moment.narrowShots
     rest()
     stage.speed = moment === first ? Math.max(1, shots.length / FIRST_FRAMES_MAX) : 1
-    stage.play(0, shots.length, place => {
-      byId('spots').hidden = true
-      if (place < shots.length) stage.paint(shots[place])
+    /** @param {number} from */
+    const playFrom = from => stage.play(from, shots.length, place => {
+      captions.show(place)
+      if (place < shots.length) stage.move(shots, place)
       else then()
     })
+    // The first step is too fast for its sentences.
+    if (moment === second) captions.use(shots, playFrom)
+    playFrom(0)
   }
 
   function press () {

@@ -42,11 +42,13 @@ export class Lesson {
   /**
    * @param {LessonData} data
    * @param {import('./stage.js').Stage} stage
+   * @param {import('./captions.js').Captions} captions
    * @param {import('./saving.js').Saving} saving
    */
-  constructor (data, stage, saving) {
+  constructor (data, stage, captions, saving) {
     this.data = data
     this.stage = stage
+    this.captions = captions
     this.saving = saving
     this.work = saving.work
     this.attempt = new Attempt(data, saving.work)
@@ -58,7 +60,7 @@ export class Lesson {
     byId('back').onclick = () => this.#goBack()
     byId('restart').onclick = () => this.#reopen(0)
     byId('ask-again').onclick = () => this.#reopen(this.#at)
-    byId('again').onclick = () => this.#play()
+    byId('again').onclick = () => this.#play(0)
     byId('time').oninput = () => {
       this.stage.stop()
       this.#showPlace(field('time').valueAsNumber)
@@ -148,6 +150,15 @@ export class Lesson {
     return this.#isWide ? this.#moment.shots : this.#moment.narrowShots
   }
 
+  // The place in the movement; its length at the moment itself.
+  get #place () {
+    return field('time').valueAsNumber
+  }
+
+  get #waitsAtPhase () {
+    return this.#moment.waits && !this.#auto.isOn && this.captions.isInPhase(this.#place)
+  }
+
   // ---- what the student does
 
   /** @param {Event} event */
@@ -174,12 +185,14 @@ export class Lesson {
     const isTaken = event.key.startsWith('Arrow') && target.matches('pre, input:not(#number:placeholder-shown)')
     if (!isTaken && FORWARD.includes(event.key) && !this.#isOver) {
       event.preventDefault()
+      if (this.#nextPhase()) return
       // A teacher may go on without an answer.
       if (this.#waitsForAnswer && !this.#selected) this.#goOn(false)
       else this.#press()
     } else if (!isTaken && BACKWARD.includes(event.key) && this.#at !== OPENING) {
       event.preventDefault()
-      this.#goBack()
+      if (this.captions.isInPhase(this.#place)) this.#goToPhase(this.captions.previous(this.#place) ?? 0)
+      else this.#goBack()
     } else if (!this.#isOver && (isFreeSpace(event) || isOnSelected || isTyped)) {
       event.preventDefault()
       this.#press()
@@ -195,11 +208,28 @@ export class Lesson {
 
   #press () {
     if (performance.now() - this.#endedAtMs < LATE_MS) return
-    if (this.#isActing) {
+    if (this.#waitsAtPhase) {
+      this.#nextPhase()
+    } else if (this.#isActing) {
       this.#goTo(this.#at, false)
     } else if (!this.#waitsForAnswer || this.#selected) {
       this.#goOn(false)
     }
+  }
+
+  // After the last phase comes the result. False if no phase is shown, and none is to come.
+  #nextPhase () {
+    const next = this.captions.next(this.#place)
+    if (next !== undefined) this.#goToPhase(next)
+    else if (this.captions.isInPhase(this.#place)) this.#goTo(this.#at, false)
+    else return false
+    return true
+  }
+
+  /** @param {number} place where the phase begins */
+  #goToPhase (place) {
+    this.#play(place)
+    this.captions.speak()
   }
 
   /** @param {boolean} isAuto */
@@ -259,6 +289,7 @@ export class Lesson {
    */
   #enter (at, moves, isTooHigh = false) {
     this.stage.stop()
+    this.captions.use([])
     this.#isTooHigh = isTooHigh
     this.#at = at
     this.#selected = ''
@@ -297,7 +328,7 @@ export class Lesson {
     })
     if (this.#isActing) this.#auto.wait()
     else this.#auto.read()
-    if (plays) this.#play()
+    if (plays) this.#play(0)
   }
 
   /** @param {boolean} isStep */
@@ -328,14 +359,20 @@ export class Lesson {
     byId('strip').tabIndex = isLong ? 0 : -1
     if (!this.#isActing && !this.#answer) this.#showNoVerdict()
     all('#choices button').forEach(each => each.setAttribute('aria-pressed', String(each.dataset.answer === this.#answer)))
-    main.textContent = (this.#isActing ? main.dataset.skip : this.#at === OPENING ? main.dataset.start : this.#moment.button) ?? ''
+    this.#nameMain()
     main.disabled = this.#waitsForAnswer && !this.#selected
     this.#paintView()
   }
 
+  #nameMain () {
+    const { phase, skip, start } = byId('main').dataset
+    const name = this.#waitsAtPhase ? phase : this.#isActing ? skip : this.#at === OPENING ? start : this.#moment.button
+    if (byId('main').textContent !== name) byId('main').textContent = name ?? ''
+  }
+
   // Says the verdict, the sentence and the question of a place once, and then what has changed in the picture.
   #speak () {
-    const change = this.stage.describe(this.#view.inWords, this.#view.news)
+    const change = this.stage.describe(this.#view.inWords)
     if (this.#spokenAt === this.#at) return
     this.#spokenAt = this.#at
     const shown = this.#isOver ? '#ending > p:is(.sentence, #score)' : this.#at === OPENING ? '#opening > p' : '#text :is(#verdict, .sentence, .task, #program h2)'
@@ -353,23 +390,32 @@ export class Lesson {
   }
 
   #paintView () {
-    const { wide, narrow, news } = this.#view
+    const { wide, narrow } = this.#view
     const picture = this.#isWide ? wide : narrow
-    if (picture && !this.#isOver) this.stage.show(picture, news)
+    if (picture && !this.#isOver) this.stage.show(picture)
     if (this.#at === OPENING) byId('spots').replaceChildren()
   }
 
-  #play () {
-    this.stage.play(0, this.#shots.length, place => this.#showPlace(place))
+  /** @param {number} from */
+  #play (from) {
+    this.#showPlace(from)
+    const stop = this.#moment.waits && !this.#auto.isOn ? this.captions.endOfPhase(from) : undefined
+    this.stage.play(from, stop ?? this.#shots.length, place => {
+      this.#showPlace(place)
+      // Nobody has asked for the first phase, so nothing has said it.
+      if (place === stop && from === 0) this.captions.speak()
+    })
   }
 
   /** @param {number} place in the movement; its end is the moment itself */
   #showPlace (place) {
     const shot = this.#shots[place]
     field('time').valueAsNumber = place
+    this.captions.use(shot ? this.#shots : [], start => this.#goToPhase(start))
+    this.captions.show(place)
+    this.#nameMain()
     if (shot) {
-      byId('spots').hidden = true
-      this.stage.paint(shot)
+      this.stage.move(this.#shots, place)
     } else if (this.#isActing) {
       this.#endedAtMs = performance.now()
       this.#enter(this.#at, false)

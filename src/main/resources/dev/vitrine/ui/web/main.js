@@ -1,4 +1,5 @@
 // Starts the player. Until then, and in a browser that cannot run it, the page is a hand-out.
+import { Captions } from './captions.js'
 import { startFront } from './course.js'
 import { byId, stored, unpack } from './dom.js'
 import { Lesson } from './lesson.js'
@@ -47,6 +48,7 @@ byId('dark').onclick = () => {
 
 const saving = document.getElementById('saving') && new Saving(new Work(byId('saving').dataset.course ?? ''))
 const stage = document.getElementById('stage') && await Stage.open()
+const captions = stage && await Captions.open()
 const data = stage ? (await unpack(saving ? 'lesson' : 'run')).map(line => JSON.parse(line)) : []
 const searched = document.getElementById('course') && await unpack('searched')
 page.classList.add('playing')
@@ -54,6 +56,6 @@ byId('no-script').remove()
 saving?.start()
 if (searched) {
   startSearch(JSON.parse(searched[0]))
-  if (stage) startFront(data[0], stage)
-} else if (stage && saving) new Lesson(data[0], stage, saving).start()
-else if (stage) startRun(data, stage)
+  if (stage && captions) startFront(data[0], stage, captions)
+} else if (stage && captions && saving) new Lesson(data[0], stage, captions, saving).start()
+else if (stage && captions) startRun(data, stage, captions)

@@ -5,8 +5,9 @@ import { speak } from './speech.js'
 /**
  * @param {RunShot[]} shots
  * @param {import('./stage.js').Stage} stage
+ * @param {import('./captions.js').Captions} captions
  */
-export function startRun (shots, stage) {
+export function startRun (shots, stage, captions) {
   const slider = field('time')
   const main = byId('main')
   const marks = all('.marked button')
@@ -17,16 +18,17 @@ export function startRun (shots, stage) {
   function show (place) {
     slider.valueAsNumber = place
     stage.paint(shots[place])
+    captions.show(place)
     byId('clock').textContent = shots[place].time
-    slider.setAttribute('aria-valuetext', `${shots[place].time} ${shots[place].news}`)
+    slider.setAttribute('aria-valuetext', `${shots[place].time} ${byId('said').textContent}`)
     main.textContent = (stage.isPlaying ? main.dataset.pause : main.dataset.play) ?? ''
     const reached = marks.findLast(each => Number(each.dataset.shot) <= place)
     marks.forEach(each => each.setAttribute('aria-current', String(each.dataset.shot === reached?.dataset.shot)))
     let withWords = place
     while (!shots[withWords].inWords) withWords--
     if (withWords !== described) {
-      // The slider says the news.
-      const change = stage.describe(shots[withWords].inWords ?? [], '')
+      // The slider says the sentence.
+      const change = stage.describe(shots[withWords].inWords ?? [])
       speak(stage.isPlaying ? '' : change)
     }
     described = withWords
@@ -39,6 +41,14 @@ export function startRun (shots, stage) {
     show(slider.valueAsNumber)
   }
 
+  /** @param {number} place where a phase begins */
+  function goToPhase (place) {
+    if (stage.isPlaying) stage.play(place, last, show)
+    else pauseAt(place)
+    captions.speak()
+  }
+
+  captions.use(shots, goToPhase)
   slider.max = String(last)
   slider.oninput = () => pauseAt(slider.valueAsNumber)
   main.onclick = () => {
@@ -53,6 +63,14 @@ export function startRun (shots, stage) {
     pauseAt(Number(shot))
     scrollTo(0, 0)
   }
+  addEventListener('keydown', event => {
+    const isTaken = event.ctrlKey || event.metaKey || event.altKey || /** @type {Element} */ (event.target).matches('input, select')
+    const place = slider.valueAsNumber
+    const phase = event.key === 'ArrowRight' ? captions.next(place) : event.key === 'ArrowLeft' ? captions.previous(place) : undefined
+    if (isTaken || phase === undefined) return
+    event.preventDefault()
+    goToPhase(phase)
+  })
   addEventListener('keydown', event => {
     if (!isFreeSpace(event)) return
     event.preventDefault()

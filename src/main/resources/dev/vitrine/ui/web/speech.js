@@ -36,13 +36,12 @@ function changes (before, now) {
 
 /**
  * What has changed in the picture, in as many whole sentences as fit.
- * @param {string} news the line on what just happened; may be empty
  * @param {string[]} before the lines of the description
  * @param {string[]} now
  */
-export function changeInWords (news, before, now) {
+export function changeInWords (before, now) {
   let said = ''
-  for (const each of [news, ...before.length === 0 ? [] : changes(before, now)]) {
+  for (const each of before.length === 0 ? [] : changes(before, now)) {
     const more = `${said} ${each}`.trim()
     if (countWords(filled(byId('changed').dataset.new, more)) <= CHANGE_WORDS_MAX) said = more
   }

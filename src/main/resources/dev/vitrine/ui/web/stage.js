@@ -36,9 +36,6 @@ export class Stage {
   #width = 0
   #height = 0
 
-  // Of the last description.
-  #news = ''
-
   // Whether the student has asked for what is folded.
   #isWhole = false
 
@@ -84,17 +81,30 @@ export class Stage {
   }
 
   /**
-   * Shows a picture at rest. A movement that follows keeps its strips.
+   * Shows a picture at rest. A movement that follows keeps its strips, up to its first phase.
    * @param {Picture} picture
-   * @param {string} news
    */
-  show (picture, news) {
+  show (picture) {
     if (picture.bands !== this.#bands) this.#isWhole = false
     this.#bands = picture.bands
     byId('spots').innerHTML = picture.spots
     byId('spots').hidden = false
     this.#strips = []
-    this.paint({ frame: picture.frame, news })
+    this.paint(picture)
+    this.#arrange()
+  }
+
+  /**
+   * Shows a frame of a lesson's movement. Each phase has strips of its own.
+   * @param {Shot[]} shots
+   * @param {number} place
+   */
+  move (shots, place) {
+    const bands = shots.findLast((each, index) => index <= place && each.bands)?.bands ?? this.#bands
+    byId('spots').hidden = true
+    this.paint(shots[place])
+    if (bands === this.#bands) return
+    this.#bands = bands
     this.#arrange()
   }
 
@@ -142,7 +152,7 @@ export class Stage {
     }
   }
 
-  /** @param {Shot} shot */
+  /** @param {{ frame: number }} shot */
   paint (shot) {
     /** @type {Frame} */
     const frame = JSON.parse(this.frames[shot.frame])
@@ -151,7 +161,6 @@ export class Stage {
       this.#height = frame.height
       if (!this.#bands) this.#arrange()
     }
-    byId('news').textContent = shot.news
     let number = 0
     this.#numbers = frame.shapes.map(difference => (number += difference))
     this.#fill()
@@ -197,15 +206,12 @@ export class Stage {
   /**
    * Gives screen readers the picture.
    * @param {string[]} lines each begins with its thing and a colon
-   * @param {string} news the line on what just happened
    * @returns {string} what has changed, in a few words
    */
-  describe (lines, news) {
+  describe (lines) {
     const before = all('#described li').map(each => each.textContent)
     all('#described, #in-words').forEach(list => list.replaceChildren(...lines.map(line => element('li', line))))
-    const change = changeInWords(news === this.#news ? '' : news, before, lines)
-    this.#news = news
-    return change
+    return changeInWords(before, lines)
   }
 
   get isPlaying () {

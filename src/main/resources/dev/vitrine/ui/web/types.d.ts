@@ -1,10 +1,12 @@
-// What Java writes into a page. PageFrames, LessonData, RunPage, SearchData and AnswerSheet explain the fields.
+// What Java writes into a page. PageFrames, Caption, LessonData, RunPage, SearchData and AnswerSheet explain the fields.
 
 interface Frame { width: number, height: number, shapes: number[] }
 
 interface Svg { height: number[], markup: string }
 
-interface Shot { frame: number, news: string }
+interface Caption { text: string, more: string, episode: number, phases: string[], current: number }
+
+interface Shot { frame: number, caption: number, bands?: Band[] }
 
 interface RunShot extends Shot { time: string, inWords: string[] | null }
 
@@ -15,7 +17,7 @@ interface Strip { from: number, to: number, size: number, isFolded: boolean }
 
 interface Picture { frame: number, spots: string, bands: Band[] }
 
-interface View { wide: Picture | null, narrow: Picture | null, news: string, text: string, inWords: string[] }
+interface View { wide: Picture | null, narrow: Picture | null, text: string, inWords: string[] }
 
 interface Moment {
   name: string
@@ -26,6 +28,7 @@ interface Moment {
   shots: Shot[]
   narrowShots: Shot[]
   isResult: boolean
+  waits: boolean
   views: Record<string, View>
 }
 

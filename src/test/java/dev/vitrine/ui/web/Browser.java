@@ -3,6 +3,9 @@ package dev.vitrine.ui.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,12 +62,26 @@ public final class Browser {
         StringBuilder all = new StringBuilder(html);
         Matcher data = Pattern.compile("application/gzip\" id=\"\\w+\">([^<]+)").matcher(html);
         while (data.find()) {
-            try (InputStream in =
-                    new GZIPInputStream(
-                            new ByteArrayInputStream(Base64.getDecoder().decode(data.group(1))))) {
-                all.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-            }
+            all.append(unpack(data.group(1)));
         }
         return all.toString();
+    }
+
+    /// The values that a page has packed into the element with this id.
+    public static List<JsonNode> data(String html, String id) throws IOException {
+        Matcher data =
+                Pattern.compile("application/gzip\" id=\"" + id + "\">([^<]+)").matcher(html);
+        assertThat(data.find()).as(id).isTrue();
+        return new ObjectMapper()
+                .readerFor(JsonNode.class)
+                .<JsonNode>readValues(unpack(data.group(1)))
+                .readAll();
+    }
+
+    private static String unpack(String packed) throws IOException {
+        try (InputStream in =
+                new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(packed)))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 }
