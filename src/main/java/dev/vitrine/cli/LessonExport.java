@@ -132,26 +132,25 @@ record LessonExport(LessonLibrary library, CommandLine command) {
         HeadlessDrawing.start();
         try (LiveLesson played = LiveLesson.record(lesson)) {
             LessonSheet.Writer handout = sheet.writer(played);
-            try (LessonFilming filming = new LessonFilming(handout.audience(), played, library)) {
-                LessonOutcome outcome = played.play(filming);
-                List<String> falsePictures = LessonSheet.falsePictures(played.player());
-                if (outcome.passed() && !falsePictures.isEmpty()) {
-                    sayWhyNot(lesson, String.join(" ", falsePictures));
-                    return Optional.empty();
-                }
-                if (outcome.passed()) {
-                    return Optional.of(writer.apply(filming.page(), handout.page().get()));
-                }
-                sayWhyNot(
-                        lesson,
-                        outcome.broken().isEmpty()
-                                ? "A fact did not hold."
-                                : "The lesson stopped: " + outcome.broken());
-                outcome.wrong().stream()
-                        .filter(FactResult::reached)
-                        .map(TextLesson::wrong)
-                        .forEach(command.getErr()::println);
+            LessonFilming filming = new LessonFilming(handout.audience(), played, library);
+            LessonOutcome outcome = played.play(filming);
+            List<String> falsePictures = LessonSheet.falsePictures(played.player());
+            if (outcome.passed() && !falsePictures.isEmpty()) {
+                sayWhyNot(lesson, String.join(" ", falsePictures));
+                return Optional.empty();
             }
+            if (outcome.passed()) {
+                return Optional.of(writer.apply(filming.page(), handout.page().get()));
+            }
+            sayWhyNot(
+                    lesson,
+                    outcome.broken().isEmpty()
+                            ? "A fact did not hold."
+                            : "The lesson stopped: " + outcome.broken());
+            outcome.wrong().stream()
+                    .filter(FactResult::reached)
+                    .map(TextLesson::wrong)
+                    .forEach(command.getErr()::println);
         } catch (PageTooLargeException e) {
             sayWhyNot(lesson, String.valueOf(e.getMessage()));
         }

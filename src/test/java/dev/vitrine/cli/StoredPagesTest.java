@@ -117,12 +117,10 @@ final class StoredPagesTest {
             LessonSheet.Writer handout =
                     new LessonSheet(played.lesson(), library, LessonSheet.Content.ANSWERS)
                             .writer(played);
-            try (LessonFilming filming = new LessonFilming(handout.audience(), played, library)) {
-                played.play(filming);
+            LessonFilming filming = new LessonFilming(handout.audience(), played, library);
+            played.play(filming);
 
-                Files.writeString(
-                        file, filming.page().write(handout.page().get(), CourseLinks.NONE));
-            }
+            Files.writeString(file, filming.page().write(handout.page().get(), CourseLinks.NONE));
             String page = Browser.unpacked(file);
             assertThat(page)
                     .contains(
@@ -170,8 +168,8 @@ final class StoredPagesTest {
             throws Exception {
         LessonLibrary library = library("en");
         Path file = folder.resolve("page.html");
-        try (PlayedLesson played = Source.shipped("break-lost-order").open(library);
-                LessonFilming filming = new LessonFilming(new Audience() {}, played, library)) {
+        try (PlayedLesson played = Source.shipped("break-lost-order").open(library)) {
+            LessonFilming filming = new LessonFilming(new Audience() {}, played, library);
             played.play(filming);
             Files.writeString(
                     file,

@@ -9,6 +9,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Pace;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -20,7 +21,6 @@ import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.LessonPage;
 import dev.vitrine.ui.web.PageFormat;
 
@@ -31,11 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// Fills a [LessonPage] with the moments of a [StillLesson] and the movements between them.
-public class LessonFilming extends StillLesson {
-    private static final LessonScreenshots.Format LAPTOP =
-            new LessonScreenshots.Format(1_366, 768, Theme.LIGHT);
-
+/// Fills a [LessonPage] with the [LessonMoments] and the movements between them.
+public class LessonFilming extends LessonMoments {
     /// The number of frames that cards need to move to a new layout.
     private static final int LAYOUT_FRAMES = 12;
 
@@ -59,12 +56,25 @@ public class LessonFilming extends StillLesson {
 
     /// @param next another audience to which all calls are forwarded
     public LessonFilming(Audience next, PlayedLesson played, LessonLibrary library) {
-        super(next, played, library, LAPTOP);
+        this(next, played, library, HeadlessDrawing.of(() -> new LessonFrames(played, library)));
+    }
+
+    private LessonFilming(
+            Audience next, PlayedLesson played, LessonLibrary library, LessonFrames frames) {
+        super(next, played, frames.model());
         this.played = played;
         this.library = library;
-        this.page =
-                new LessonPage(played.lesson(), window().model(), window().stage()::description);
-        this.frames = new LessonFrames(window().layout(), played);
+        this.frames = frames;
+        this.page = new LessonPage(played.lesson(), frames.model(), frames::description);
+    }
+
+    final LessonFrames frames() {
+        return frames;
+    }
+
+    @Override
+    final void follow(ViewDirective.Resolved directive) {
+        frames.follow(directive);
     }
 
     /// The page, which is complete when the lesson has ended.
@@ -76,7 +86,7 @@ public class LessonFilming extends StillLesson {
     public Map<String, String> awaitChanges(Challenge challenge, ChallengeSettings settings)
             throws InterruptedException {
         Map<String, String> values = played.valuesOf(settings);
-        changeWindow(() -> window().model().challenge().valuesProperty().set(values));
+        changeWindow(() -> frames.model().challenge().valuesProperty().set(values));
         look(Guidance.NONE);
         take("start");
         return super.awaitChanges(challenge, settings);
@@ -121,7 +131,7 @@ public class LessonFilming extends StillLesson {
     }
 
     private boolean isHidden() {
-        return askWindow(window().model().diagnosis()::isHidden);
+        return askWindow(frames.model().diagnosis()::isHidden);
     }
 
     @Override
@@ -133,7 +143,7 @@ public class LessonFilming extends StillLesson {
             page.setDesk(state.left(), outputs);
             return;
         }
-        HeadlessDrawing.run(window()::hidePorts);
+        HeadlessDrawing.run(() -> hidePorts(frames.model()));
         // The wide stage comes first, because only its cards move from their former places.
         for (PageFormat format :
                 hasActed ? PageFormat.values() : new PageFormat[] {PageFormat.WIDE}) {
@@ -150,8 +160,8 @@ public class LessonFilming extends StillLesson {
     }
 
     void film(RunSpan span, PageFormat format) {
-        Direction direction =
-                HeadlessDrawing.of(() -> window().layout().director().ofLessonView(true, 1));
+        Lesson lesson = played.lesson();
+        Direction direction = Direction.ofStep(lesson, lesson.stepNumbers().indexOf(step));
         if (direction.pace() == Pace.WAIT) {
             page.waitAtPhases();
         }
@@ -172,7 +182,7 @@ public class LessonFilming extends StillLesson {
     }
 
     @Override
-    void lookAt(String name, StillWindow shownIn) {
+    void lookAt(String name) {
         HeadlessDrawing.run(() -> page.addMoment(name, step, hasActed, frames::still));
     }
 }

@@ -1,18 +1,32 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.lesson.ViewDirective;
+import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.playback.Frame;
-import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.picture.shapes.TextMeasure;
+import dev.vitrine.picture.sides.SideHistory;
+import dev.vitrine.picture.sides.SidesLayout;
 import dev.vitrine.run.RunData;
-import dev.vitrine.ui.course.LessonLayout;
+import dev.vitrine.support.text.Texts;
+import dev.vitrine.ui.course.StepOnStage;
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.film.RunPart;
+import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.slide.StillSnapshots;
+import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.web.PageFormat;
 
 import org.jspecify.annotations.Nullable;
@@ -22,14 +36,20 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Draws the stage of a lesson's window frame by frame, with its own time and size. On the JavaFX
+/// Draws the stage of a lesson for its page, frame by frame and without a window. On the JavaFX
 /// thread.
-final class LessonFrames {
+final class LessonFrames implements DrawingSource {
+    private final LessonModel model = new LessonModel();
+    private final StageLayout layout = new StageLayout();
+    private final StepOnStage step = new StepOnStage(model, layout);
+    private final FontMeasure measure = new FontMeasure();
 
-    private final LessonLayout layout;
-    private final ReceivedRecords received;
+    /// Null for a lesson with one cluster.
+    private final @Nullable SidesLayout sides;
+
     private final Side left;
     private final @Nullable Side right;
+    private @Nullable Subject selection;
     private Frame shown = Frame.EMPTY;
     private long frameMs;
     private PageFormat format = PageFormat.WIDE;
@@ -58,24 +78,44 @@ final class LessonFrames {
         }
     }
 
-    LessonFrames(LessonLayout layout, PlayedLesson played) {
-        this.layout = layout;
-        this.received = played.received();
-        this.left = new Side(played::data);
-        this.right = played.sides() == null ? null : new Side(played::rightData);
+    /// @param library in the language of the lesson
+    LessonFrames(PlayedLesson played, LessonLibrary library) {
+        Texts.use(library.phrases());
+        model.languageProperty().set(library.phrases());
+        model.glossaryProperty().set(library.glossary());
+        layout.setReceived(played.received());
+        left = new Side(played::data);
+        SideHistory both = played.sides();
+        if (both == null) {
+            right = null;
+            sides = null;
+        } else {
+            right = new Side(played::rightData);
+            sides = new SidesLayout(layout, both, right.present, played.receivedOnRight());
+        }
+    }
+
+    /// The state of the lesson, from which the stage takes its labels and controls.
+    LessonModel model() {
+        return model;
+    }
+
+    void follow(ViewDirective.Resolved directive) {
+        step.follow(directive);
+        if (directive.selected() != null) {
+            selection = StepOnStage.selectionOf(directive);
+        }
     }
 
     /// Shows the present state.
     void show(Snapshot snapshot, Snapshot onRight) {
-
         readFrom(side -> side.present);
         left.clients = snapshot.clients().stream().filter(ClientView::inApp).toList();
-        if (right != null) {
+        if (right != null && sides != null) {
             right.clients = onRight.clients().stream().filter(ClientView::inApp).toList();
+            sides.showRight(onRight);
         }
-        layout.showRight(onRight);
         shown = Frame.still(snapshot, StillSnapshots.laterMs(snapshot));
-        layout.show(shown);
     }
 
     /// Reads the records from the frames of a clip from now on.
@@ -87,7 +127,6 @@ final class LessonFrames {
     void show(Frame frame) {
         Frame onRight = right == null || frame.right() == null ? null : right.show(frame.right());
         shown = left.show(frame).withRight(onRight);
-        layout.show(shown.at(shown.frameMs(), frameMs));
     }
 
     /// The frame that the next drawing shows. For any thread that has waited for [#show].
@@ -96,9 +135,9 @@ final class LessonFrames {
     }
 
     private void readFrom(Function<Side, RecordContents> contents) {
-        layout.setRecords(contents.apply(left), received);
-        if (right != null) {
-            layout.setRightRecords(contents.apply(right));
+        layout.setContents(contents.apply(left));
+        if (right != null && sides != null) {
+            sides.setRightContents(contents.apply(right));
         }
     }
 
@@ -108,10 +147,11 @@ final class LessonFrames {
         return draw(DrawingView.TRAVEL_MS);
     }
 
-    /// Sets the format of the next frames.
+    /// Sets the format of the next frames, and takes the options of the model's step.
     void use(PageFormat next) {
         format = next;
         layout.setNarrow(next == PageFormat.NARROW);
+        step.showOptions(false);
     }
 
     /// Draws the stage with no animation in progress. The next frames begin from this picture.
@@ -121,9 +161,61 @@ final class LessonFrames {
     }
 
     private Drawing draw(double travelMs) {
-        layout.frame(shown.at(shown.frameMs(), frameMs));
-        layout.stage().setTravelMs(travelMs);
-        return StillRecords.settled(
-                () -> layout.stage().drawingAt(format.width(), format.height(right != null)));
+        Frame now = shown.at(shown.frameMs(), frameMs);
+        var _ = layout.show(now);
+        if (sides != null && now.right() != null) {
+            var _ = sides.showRight(now.right());
+        }
+        DrawingInput input =
+                input(
+                        format.width(),
+                        format.height(right != null),
+                        travelMs,
+                        Theme.LIGHT.palette());
+        return StillRecords.settled(() -> source().draw(input, measure));
+    }
+
+    /// The picture in words.
+    String description() {
+        return source().description(
+                        input(
+                                format.width(),
+                                format.height(right != null),
+                                0,
+                                Theme.LIGHT.palette()));
+    }
+
+    private DrawingInput input(double width, double height, double travelMs, Palette palette) {
+        return new DrawingInput(
+                shown.snapshot(),
+                shown.nowMs(),
+                width,
+                height,
+                travelMs,
+                selection,
+                RecordHighlight.NONE,
+                step.pointedOut(),
+                palette,
+                frameMs);
+    }
+
+    private DrawingSource source() {
+        return sides == null ? layout : sides;
+    }
+
+    @Override
+    public String id() {
+        return source().id();
+    }
+
+    @Override
+    public String describe(Snapshot any) {
+        return source().describe(shown.snapshot());
+    }
+
+    /// Draws the shown state at rest, in another size or theme.
+    @Override
+    public Drawing draw(DrawingInput asked, TextMeasure letters) {
+        return source().draw(input(asked.width(), asked.height(), 0, asked.palette()), letters);
     }
 }

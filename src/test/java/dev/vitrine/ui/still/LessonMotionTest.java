@@ -57,27 +57,27 @@ final class LessonMotionTest {
         HeadlessDrawing.start();
         Map<String, List<Drawing>> faults = new LinkedHashMap<>();
         MotionFaults measure = new MotionFaults();
-        try (PlayedLesson played = Source.shipped(lesson.id()).open(library);
-                LessonFilming filming =
-                        new LessonFilming(new Audience() {}, played, library) {
-                            private String step = "";
+        try (PlayedLesson played = Source.shipped(lesson.id()).open(library)) {
+            LessonFilming filming =
+                    new LessonFilming(new Audience() {}, played, library) {
+                        private String step = "";
 
-                            @Override
-                            public void onStep(String number, Step begun) {
-                                step = number;
-                                super.onStep(number, begun);
-                            }
+                        @Override
+                        public void onStep(String number, Step begun) {
+                            step = number;
+                            super.onStep(number, begun);
+                        }
 
-                            @Override
-                            void addFrame(PageFormat format, Drawing frame) {
-                                if (format == PageFormat.WIDE) {
-                                    measure.of(frame)
-                                            .forEach(it ->
-                                                    faults.putIfAbsent(
-                                                            step + " " + it, measure.recent()));
-                                }
+                        @Override
+                        void addFrame(PageFormat format, Drawing frame) {
+                            if (format == PageFormat.WIDE) {
+                                measure.of(frame)
+                                        .forEach(it ->
+                                                faults.putIfAbsent(
+                                                        step + " " + it, measure.recent()));
                             }
-                        }) {
+                        }
+                    };
 
             assertThat(played.play(filming).broken()).isEmpty();
         }

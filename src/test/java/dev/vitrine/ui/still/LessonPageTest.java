@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.handout.Sheet;
@@ -20,10 +20,6 @@ import dev.vitrine.ui.web.Browser;
 import dev.vitrine.ui.web.CourseLinks;
 import dev.vitrine.ui.web.PageFile;
 import dev.vitrine.ui.web.PageFormat;
-
-import javafx.scene.Scene;
-import javafx.scene.layout.Pane;
-import javafx.scene.layout.StackPane;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,15 +88,15 @@ final class LessonPageTest {
         Fx.on(() -> true);
         LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
         Lesson lesson = library.read(library.find(id).orElseThrow());
-        try (PlayedLesson played = Source.shipped(id).open(library);
-                LessonFilming filming =
-                        new LessonFilming(new Audience() {}, played, library) {
-                            @Override
-                            void lookAt(String name, StillWindow window) {
-                                super.lookAt(name, window);
-                                HeadlessDrawing.run(() -> paint(name, window));
-                            }
-                        }) {
+        try (PlayedLesson played = Source.shipped(id).open(library)) {
+            LessonFilming filming =
+                    new LessonFilming(new Audience() {}, played, library) {
+                        @Override
+                        void lookAt(String name) {
+                            super.lookAt(name);
+                            HeadlessDrawing.run(() -> paint(name, frames()));
+                        }
+                    };
 
             assertThat(played.play(filming).passed()).isTrue();
             Sheet sheet = new Sheet(lesson.title(), "en");
@@ -109,34 +105,29 @@ final class LessonPageTest {
         }
     }
 
-    private void paint(String name, StillWindow window) {
+    private void paint(String name, LessonFrames stage) {
         if (name.equals(StillLesson.CODE)) {
             // The page has the narrow stage beside the code.
             return;
         }
-        ShownQuestion asked = window.model().questionProperty().get();
+        ShownQuestion asked = stage.model().questionProperty().get();
         if (asked != null && !asked.spots().isEmpty() && !name.endsWith("-ask")) {
             // The page marks the answer that was given there.
             return;
         }
-        DrawingView stage = window.stage();
-        if (!(stage.getParent() instanceof Pane)) {
-            // A scene of its own lets it keep the size of the page's stage.
-            var _ =
-                    new Scene(
-                            new StackPane(stage),
-                            PageFormat.WIDE.width(),
-                            PageFormat.WIDE.height(false));
-            stage.getTransforms().clear();
-            stage.setResolution(1);
-        }
         for (Theme theme : List.of(Theme.DARK, Theme.LIGHT)) {
-            stage.setTheme(theme);
-            stage.getParent().layout();
-            stage.repaint();
             inWindow.put(
                     name + "-" + theme.name().toLowerCase(Locale.ROOT),
-                    Picture.pixels(stage.getScene().snapshot(null)));
+                    Picture.pixels(
+                            Picture.of(
+                                    stage,
+                                    Snapshot.EMPTY,
+                                    0,
+                                    null,
+                                    theme,
+                                    PageFormat.WIDE.width(),
+                                    PageFormat.WIDE.height(false),
+                                    1)));
         }
     }
 

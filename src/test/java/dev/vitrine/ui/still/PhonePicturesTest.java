@@ -48,12 +48,12 @@ final class PhonePicturesTest {
     private void check(Lesson lesson, LessonLibrary library) throws InterruptedException {
         HeadlessDrawing.start();
         Texts.use(library.phrases());
-        try (PlayedLesson played = Source.shipped(lesson.id()).open(library);
-                LessonFilming filming =
-                        new LessonFilming(new Audience() {}, played, library) {
-                            @Override
-                            void film(RunSpan span, PageFormat format) {}
-                        }) {
+        try (PlayedLesson played = Source.shipped(lesson.id()).open(library)) {
+            LessonFilming filming =
+                    new LessonFilming(new Audience() {}, played, library) {
+                        @Override
+                        void film(RunSpan span, PageFormat format) {}
+                    };
 
             assertThat(played.play(filming).broken()).isEmpty();
             assertThat(String.join("\n", filming.page().warnings())).as(lesson.id()).isEmpty();
