@@ -125,7 +125,8 @@ final class StoredPagesTest {
             assertThat(page)
                     .contains(
                             "Not quite. Kafka compares no speeds",
-                            "Not quite. A follower keeps the whole log");
+                            "Not quite. A follower keeps the whole log",
+                            "The controller waits for a heartbeat from broker 3.");
 
             assertThat(
                             Stream.concat(

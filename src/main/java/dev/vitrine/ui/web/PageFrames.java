@@ -40,7 +40,7 @@ public final class PageFrames {
     /// The number of each stored shape. The key is a shape, or the SVG of a close-up.
     private final Map<Object, Integer> numbers = new HashMap<>();
 
-    private final PackedJson shapes = new PackedJson();
+    private final PageShapes shapes = new PageShapes();
     private final PackedJson frames = new PackedJson();
     private final String advice;
     private @Nullable Frame last;
@@ -85,11 +85,13 @@ public final class PageFrames {
             int number =
                     numbers.computeIfAbsent(
                             each,
-                            _ ->
-                                    shapes.add(
-                                            each instanceof Shape shape
-                                                    ? new Svg(heightOf(shape), markup(shape))
-                                                    : each));
+                            _ -> {
+                                Svg svg =
+                                        each instanceof Shape shape
+                                                ? new Svg(heightOf(shape), markup(shape))
+                                                : (Svg) each;
+                                return shapes.add(svg.height(), svg.markup());
+                            });
             differences.add(number - before);
             before = number;
         }
@@ -159,7 +161,7 @@ public final class PageFrames {
                 say("In the picture: %s", "{0}"),
                 "data-same",
                 say("contents as listed above"));
-        shapes.writeTo(html, "shapes");
+        shapes.writeTo(html);
         frames.writeTo(html, "frames");
     }
 

@@ -24,6 +24,7 @@ public final class WebPage {
                     "dom.js",
                     "fold.js",
                     "speech.js",
+                    "shapes.js",
                     "stage.js",
                     "captions.js",
                     "work.js",

@@ -1,6 +1,7 @@
 // Paints frames, and plays them one after the other.
 import { all, byId, element, unpack } from './dom.js'
 import { fold, placeOf, sizeOf } from './fold.js'
+import { openShapes } from './shapes.js'
 import { changeInWords } from './speech.js'
 
 const SVG = 'http://www.w3.org/2000/svg'
@@ -61,12 +62,12 @@ export class Stage {
   #parsed = new Map()
 
   static async open () {
-    return new Stage(await unpack('shapes'), await unpack('frames'))
+    return new Stage(await openShapes(), await unpack('frames'))
   }
 
   /**
-   * @param {string[]} shapes JSON, like the frames
-   * @param {string[]} frames
+   * @param {(number: number) => Svg} shapes
+   * @param {string[]} frames JSON
    */
   constructor (shapes, frames) {
     this.shapes = shapes
@@ -198,7 +199,7 @@ export class Stage {
    * @returns {Svg}
    */
   #svg (number) {
-    const svg = this.#parsed.get(number) ?? JSON.parse(this.shapes[number])
+    const svg = this.#parsed.get(number) ?? this.shapes(number)
     this.#parsed.set(number, svg)
     return svg
   }

@@ -72,10 +72,12 @@ public final class Browser {
         Matcher data =
                 Pattern.compile("application/gzip\" id=\"" + id + "\">([^<]+)").matcher(html);
         assertThat(data.find()).as(id).isTrue();
-        return new ObjectMapper()
-                .readerFor(JsonNode.class)
-                .<JsonNode>readValues(unpack(data.group(1)))
-                .readAll();
+        ObjectMapper json = new ObjectMapper();
+        List<JsonNode> values = new ArrayList<>();
+        for (String line : unpack(data.group(1)).split("\n")) {
+            values.add(json.readTree(line));
+        }
+        return values;
     }
 
     private static String unpack(String packed) throws IOException {
