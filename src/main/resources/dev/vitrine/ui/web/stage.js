@@ -20,6 +20,9 @@ const JUMP_MS_MAX = 500
 const SCALE_MIN = 12 / 11
 const SCALE_MAX = 1.5
 
+// A phase may be this much smaller, if then none of its parts has to be folded.
+const PHASE_SHARE_MIN = 0.85
+
 // On a higher screen the drawing is larger.
 const SCREEN_HEIGHT = 640
 
@@ -36,6 +39,9 @@ export class Stage {
   #request = 0
   #width = 0
   #height = 0
+
+  // Whether the bands are those of a phase.
+  #isPhase = false
 
   // Whether the student has asked for what is folded.
   #isWhole = false
@@ -88,6 +94,7 @@ export class Stage {
   show (picture) {
     if (picture.bands !== this.#bands) this.#isWhole = false
     this.#bands = picture.bands
+    this.#isPhase = false
     byId('spots').innerHTML = picture.spots
     byId('spots').hidden = false
     this.#strips = []
@@ -106,6 +113,7 @@ export class Stage {
     this.paint(shots[place])
     if (bands === this.#bands) return
     this.#bands = bands
+    this.#isPhase = true
     this.#arrange()
   }
 
@@ -114,8 +122,11 @@ export class Stage {
     const scroller = byId('scroller')
     if (this.#width === 0 || scroller.clientWidth === 0) return
     const wanted = Math.min(SCALE_MAX, Math.max(SCALE_MIN, innerHeight / SCREEN_HEIGHT), scroller.clientWidth / this.#width)
-    const scale = this.#bands ? wanted : Math.max(SCALE_MIN, wanted)
-    const bands = this.#bands && !this.#isWhole ? this.#bands : (this.#bands ?? [{ from: 0, to: this.#height }]).map(band => ({ ...band, rank: 0 }))
+    const whole = (this.#bands ?? [{ from: 0, to: this.#height }]).map(band => ({ ...band, rank: 0 }))
+    const bands = this.#bands && !this.#isWhole ? this.#bands : whole
+    const fitting = (scroller.clientHeight - 1) / sizeOf(fold(whole, this.#height, 0))
+    const shrinks = this.#isPhase && fitting < wanted && fitting >= wanted * PHASE_SHARE_MIN
+    const scale = shrinks ? fitting : this.#bands ? wanted : Math.max(SCALE_MIN, wanted)
     scroller.style.setProperty('--needed', `${Math.max(HEIGHT_MIN, Math.ceil(sizeOf(fold(bands, this.#height, 0)) * scale))}px`)
     const strips = fold(bands, this.#height, scroller.clientHeight / scale)
     /** @param {number} y */
