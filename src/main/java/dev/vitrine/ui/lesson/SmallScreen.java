@@ -34,11 +34,11 @@ public final class SmallScreen {
 
     private static final int ANSWER_LETTERS = 45;
 
-    /// The letters that fit into the suggestion after the last step, and onto its two buttons.
+    /// The letters that fit into the suggestion after the last step, and onto its buttons together.
     private static final int SUGGESTION_LETTERS = 120;
 
     private static final int BUTTONS_MAX = 2;
-    private static final int BUTTON_LETTERS = 20;
+    private static final int BUTTON_LETTERS = 28;
 
     private final LessonModel model;
     private final boolean hasSides;
@@ -124,10 +124,10 @@ public final class SmallScreen {
         TrialModel.Offer offer = model.trial().offerProperty().get();
         return offer.text().length() <= SUGGESTION_LETTERS
                 && offer.controls().size() <= BUTTONS_MAX
+ && offer.controls().stream().mapToInt(each -> each.button().length()).sum() <= BUTTON_LETTERS
                 && offer.controls().stream()
                         .allMatch(each ->
-                                each.button().length() <= BUTTON_LETTERS
-                                        && each.fields().isEmpty()
+                                each.fields().isEmpty()
                                         && each.slider().isEmpty());
     }
 }
