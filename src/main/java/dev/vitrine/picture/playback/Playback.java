@@ -56,7 +56,7 @@ public final class Playback {
     private Side left;
     private @Nullable Side right;
     private EpisodePlayer episodes;
-    private Narrator narrator = new Narrator();
+    private Composer composer;
 
     /// At most one of these two is set. Without both, the playback follows the present.
     private @Nullable Past past;
@@ -67,7 +67,7 @@ public final class Playback {
     private @Nullable Runnable afterReplay;
 
     private Frame frame = Frame.EMPTY;
-    private Narrator.@Nullable Speaker speaker;
+    
     private Direction.Screen screen = Direction.Screen.NONE;
     private long pulseMs = DrawingInput.NO_PULSE;
     private long screenMs = DrawingInput.NO_PULSE;
@@ -86,6 +86,7 @@ public final class Playback {
         this.paces = paces;
         left = new Side(source);
         episodes = new EpisodePlayer(left.position, paces);
+ composer = new Composer(left, episodes);
     }
 
     static Playback of(Clip clip, Direction direction, EpisodePaces paces) {
@@ -110,7 +111,8 @@ public final class Playback {
         paces.beginRun();
         left = new Side(source);
         episodes = new EpisodePlayer(left.position, paces);
-        narrator = new Narrator();
+ composer = new Composer(left, episodes);
+        
         right = null;
         frame = Frame.EMPTY;
         leavePast();
@@ -492,7 +494,7 @@ public final class Playback {
                 isAtEnd,
                 new PlayedEpisodes(direction, left.position, isAnswering() || isPast(), isClip),
                 direction.pace(),
-                direction.isOfLesson() ? !left.hasTravellingRecords() : narrator.isRead(),
+                composer.isReady(direction),
                 isAnswering());
     }
 
@@ -501,63 +503,20 @@ public final class Playback {
     }
 
     private Frame compose(Direction direction) {
-        // A phase begins only when the picture shows its moment.
-        boolean isShown = !left.position.lacksEvents() || !episodes.isPlaying();
-        ShownPhase phase = isShown ? episodes.phase() : frame.phase();
-        Side.Times times = new Side.Times(screenMs, pulseMs);
         long lateMs = left.present().nowMs() - left.position.shown().nowMs();
-        Frame next =
-                left.draw(
-                        phase,
+        return composer.compose(
+                right,
+                new Composer.Input(
                         direction,
-                        times,
+                        new Side.Times(screenMs, pulseMs),
+                        past,
                         isAnswering(),
-                        isPast() ? 0 : lateMs + presentAgeMs);
-        TwinEpisode twin = TwinEpisode.NONE;
-        if (right != null) {
-            twin = TwinEpisode.of(phase, right.present().snapshot());
-            follow(right, twin);
-            next = next.withRight(right.draw(twin.phase(), direction, times, isAnswering(), 0));
-        }
-        if (isShown) {
-            PhaseText text = episodes.text();
-            speaker = text == null ? null : new Narrator.Speaker(text, textOf(twin));
-        }
-        boolean isUrgent = isAnswering() || (past != null && !past.isPlaying());
-        return next.with(
-                isShown ? episodes.phases() : frame.phases(),
-                narrator.tell(next, speaker, direction, isUrgent));
+                        isPast() ? 0 : lateMs + presentAgeMs));
     }
 
-    private @Nullable PhaseText textOf(TwinEpisode twin) {
-        ShownPhase phase = twin.phase();
-        if (phase == null || right == null) {
-            return null;
-        }
-        Snapshot head = right.present().snapshot();
-        return phase.isSlow()
-                ? PhaseText.of(phase.episode(), phase.phase(), head)
-                : PhaseText.of(phase.episode(), head);
-    }
 
-    /// Moves the second cluster to the time of the first.
-    private void follow(Side second, TwinEpisode twin) {
-        RunSpan span = past == null || second.source.isLive() ? null : past.span();
-        second.position.setHead(second.present());
-        if (!left.position.isLate()) {
-            second.position.showHead();
-        } else if (span != null && left.position.shown().events() == span.from().events()) {
-            long events = span.from().rightEvents();
-            second.position.seek(left.position.shown().nowMs(), events, events);
-        } else {
-            second.position.seek(
-                    (long) left.position.atMs(),
-                    Math.max(twin.eventsMin(), span == null ? 0 : span.from().rightEvents()),
-                    Math.min(
-                            twin.eventsMax(),
-                            span == null ? Long.MAX_VALUE : span.to().rightEvents()));
-        }
-    }
+
+
 
     // ---- questions -----------------------------------------------------------------------------
 

@@ -1,5 +1,7 @@
 package dev.vitrine.picture.playback;
 
+import dev.vitrine.model.projection.news.PhaseText;
+
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.scene.ShownPhase;
@@ -61,5 +63,15 @@ record TwinEpisode(@Nullable ShownPhase phase, long eventsMin, long eventsMax) {
     private static boolean areTogether(Episode.Phase one, Episode.Phase other) {
         return one.step() == other.step()
                 && Math.abs(one.first().atMs() - other.first().atMs()) <= Cue.TOGETHER_MS;
+    }
+
+    /// The sentence of the second cluster's phase; null for none.
+    @Nullable PhaseText text(Snapshot right) {
+        if (phase == null) {
+            return null;
+        }
+        return phase.isSlow()
+                ? PhaseText.of(phase.episode(), phase.phase(), right)
+                : PhaseText.of(phase.episode(), right);
     }
 }

@@ -160,11 +160,7 @@ final class ChallengeStrip extends Strip {
         return String.join(" ", lines) + " " + main.getText() + ": " + keyHint.getText() + ".";
     }
 
-    /// The results need the room of the row after its episode.
-    @Override
-    void showPhases(@Nullable PhaseRow phases, boolean isPlaying) {
-        super.showPhases(isPlaying ? phases : null, isPlaying);
-    }
+
 
     // ---- buttons -------------------------------------------------------------------------------
 

@@ -273,12 +273,15 @@ final class LessonStrip extends Strip {
         stacked.set(isStacked);
     }
 
+    /// The row stays after its episode.
     @Override
     void showPhases(@Nullable PhaseRow row, boolean isPlaying) {
-        if (isPlaying != playsPhases || !Objects.equals(row, phases)) {
+        // Another strip may have taken the row.
+        boolean isMissing = row != null && above.getChildren().isEmpty();
+        if (isPlaying != playsPhases || !Objects.equals(row, phases) || isMissing) {
             playsPhases = isPlaying;
             phases = row;
-            super.showPhases(row, isPlaying);
+            super.showPhases(row, true);
             fit();
         }
     }

@@ -293,10 +293,10 @@ final class PuzzleStrip extends Strip {
         }
     }
 
-    /// The texts and the moves need the room of the row after its episode.
+    /// The row of phases takes the place of the status and the moves.
     @Override
     void showPhases(@Nullable PhaseRow phases, boolean isPlaying) {
-        super.showPhases(isPlaying ? phases : null, isPlaying);
+        super.showPhases(phases, isPlaying);
         PanelParts.show(top, !isPlaying);
     }
 

@@ -93,16 +93,15 @@ abstract class Strip extends GridPane {
         return announcement.isEmpty() ? sentence : announcement;
     }
 
-    /// Puts the row of phases above the text.
+    /// Puts the row of phases above the text, while its episode plays.
     ///
     /// @param row null for none
-    /// @param isPlaying false after the episode
     void showPhases(@Nullable PhaseRow row, boolean isPlaying) {
-        List<Node> wanted = row == null ? List.of() : List.of(row);
+        List<Node> wanted = row == null || !isPlaying ? List.of() : List.of(row);
         if (!above.getChildren().equals(wanted)) {
             above.getChildren().setAll(wanted);
         }
-        PanelParts.show(above, row != null);
+        PanelParts.show(above, !wanted.isEmpty());
     }
 
     /// The lines of the narrator, for the place of the strip's large sentence.

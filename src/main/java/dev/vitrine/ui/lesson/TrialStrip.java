@@ -113,11 +113,7 @@ final class TrialStrip extends Strip {
         setAccessibleText(spoken + " " + main.getText() + ": " + keyHint.getText() + ".");
     }
 
-    /// The controls need the room of the row after its episode.
-    @Override
-    void showPhases(@Nullable PhaseRow phases, boolean isPlaying) {
-        super.showPhases(isPlaying ? phases : null, isPlaying);
-    }
+
 
     private void pressed(int number, Control control) {
         markNext(number + 1);
