@@ -1,12 +1,9 @@
 package dev.vitrine.picture.playback;
 
-import dev.vitrine.model.projection.snapshot.Snapshot;
-
-import dev.vitrine.picture.scene.ShownPhase;
-
-import dev.vitrine.run.RunSpan;
-
 import dev.vitrine.model.projection.news.PhaseText;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.scene.ShownPhase;
+import dev.vitrine.run.RunSpan;
 
 import org.jspecify.annotations.Nullable;
 
@@ -55,10 +52,18 @@ final class Composer {
         if (right != null) {
             Snapshot head = right.present().snapshot();
             TwinEpisode twin = TwinEpisode.of(phase, head);
-            follow(right, twin, input.past == null || right.source.isLive() ? null : input.past.span());
+            follow(
+                    right,
+                    twin,
+                    input.past == null || right.source.isLive() ? null : input.past.span());
             frame =
                     frame.withRight(
-                            right.draw(twin.phase(), input.direction, input.times, input.isAnswering, 0));
+                            right.draw(
+                                    twin.phase(),
+                                    input.direction,
+                                    input.times,
+                                    input.isAnswering,
+                                    0));
             onRight = twin.text(head);
         }
         if (isShown) {
@@ -83,7 +88,9 @@ final class Composer {
             right.position.seek(
                     (long) left.position.atMs(),
                     Math.max(twin.eventsMin(), span == null ? 0 : span.from().rightEvents()),
-                    Math.min(twin.eventsMax(), span == null ? Long.MAX_VALUE : span.to().rightEvents()));
+                    Math.min(
+                            twin.eventsMax(),
+                            span == null ? Long.MAX_VALUE : span.to().rightEvents()));
         }
     }
 }

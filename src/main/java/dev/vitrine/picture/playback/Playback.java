@@ -2,11 +2,9 @@ package dev.vitrine.picture.playback;
 
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.model.fault.Fault;
-import dev.vitrine.model.projection.news.PhaseText;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.motion.timing.FreePlayPace;
 import dev.vitrine.picture.playback.EpisodePlayer.Course;
-import dev.vitrine.picture.scene.ShownPhase;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.run.RunSpan;
 
@@ -67,7 +65,7 @@ public final class Playback {
     private @Nullable Runnable afterReplay;
 
     private Frame frame = Frame.EMPTY;
-    
+
     private Direction.Screen screen = Direction.Screen.NONE;
     private long pulseMs = DrawingInput.NO_PULSE;
     private long screenMs = DrawingInput.NO_PULSE;
@@ -86,7 +84,7 @@ public final class Playback {
         this.paces = paces;
         left = new Side(source);
         episodes = new EpisodePlayer(left.position, paces);
- composer = new Composer(left, episodes);
+        composer = new Composer(left, episodes);
     }
 
     static Playback of(Clip clip, Direction direction, EpisodePaces paces) {
@@ -111,8 +109,8 @@ public final class Playback {
         paces.beginRun();
         left = new Side(source);
         episodes = new EpisodePlayer(left.position, paces);
- composer = new Composer(left, episodes);
-        
+        composer = new Composer(left, episodes);
+
         right = null;
         frame = Frame.EMPTY;
         leavePast();
@@ -513,10 +511,6 @@ public final class Playback {
                         isAnswering(),
                         isPast() ? 0 : lateMs + presentAgeMs));
     }
-
-
-
-
 
     // ---- questions -----------------------------------------------------------------------------
 

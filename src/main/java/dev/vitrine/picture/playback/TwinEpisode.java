@@ -1,7 +1,6 @@
 package dev.vitrine.picture.playback;
 
 import dev.vitrine.model.projection.news.PhaseText;
-
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.scene.ShownPhase;

@@ -13,7 +13,6 @@ import dev.vitrine.ui.model.ChallengeModel.Result;
 import dev.vitrine.ui.model.ChallengeModel.State;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
-import dev.vitrine.ui.panel.PhaseRow;
 
 import javafx.beans.Observable;
 import javafx.geometry.Pos;
@@ -25,8 +24,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -159,8 +156,6 @@ final class ChallengeStrip extends Strip {
         challenge.results().forEach(each -> lines.add(each.text() + " " + each.found()));
         return String.join(" ", lines) + " " + main.getText() + ": " + keyHint.getText() + ".";
     }
-
-
 
     // ---- buttons -------------------------------------------------------------------------------
 

@@ -10,7 +10,6 @@ import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.TrialModel.Offer;
 import dev.vitrine.ui.panel.PanelParts;
-import dev.vitrine.ui.panel.PhaseRow;
 import dev.vitrine.ui.theme.LiveText;
 
 import javafx.geometry.Pos;
@@ -21,8 +20,6 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-
-import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -112,8 +109,6 @@ final class TrialStrip extends Strip {
         }
         setAccessibleText(spoken + " " + main.getText() + ": " + keyHint.getText() + ".");
     }
-
-
 
     private void pressed(int number, Control control) {
         markNext(number + 1);
