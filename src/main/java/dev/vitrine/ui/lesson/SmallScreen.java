@@ -124,10 +124,9 @@ public final class SmallScreen {
         TrialModel.Offer offer = model.trial().offerProperty().get();
         return offer.text().length() <= SUGGESTION_LETTERS
                 && offer.controls().size() <= BUTTONS_MAX
- && offer.controls().stream().mapToInt(each -> each.button().length()).sum() <= BUTTON_LETTERS
+                && offer.controls().stream().mapToInt(each -> each.button().length()).sum()
+                        <= BUTTON_LETTERS
                 && offer.controls().stream()
-                        .allMatch(each ->
-                                each.fields().isEmpty()
-                                        && each.slider().isEmpty());
+                        .allMatch(each -> each.fields().isEmpty() && each.slider().isEmpty());
     }
 }

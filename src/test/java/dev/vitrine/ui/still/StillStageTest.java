@@ -33,7 +33,8 @@ final class StillStageTest {
     private static final LessonLibrary SHIPPED =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
 
-    /// One with short texts, long buttons, outputs of commands, two clusters, a diagnosis and a challenge.
+    /// One with short texts, long buttons, outputs of commands, two clusters, a diagnosis and a
+    /// challenge.
     private static final String KINDS =
             "kill-the-leader,racks,kafka-commands,acks-side-by-side,what-is-wrong,challenge-dinner-twice";
 
