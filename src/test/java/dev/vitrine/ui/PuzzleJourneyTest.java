@@ -135,7 +135,7 @@ final class PuzzleJourneyTest {
             return stage.localToScreen(card.x() + 12, card.y() + 6);
         });
         open.click("#offered-kill");
-        student.reads("#puzzle-text", "stuck, because brokers 2 and 3 are down");
+        student.reads("#puzzle-sentence", "stuck, because brokers 2 and 3 are down");
 
         assertThat(Fx.on(() -> texts(stage.drawing())))
                 .filteredOn(each -> each.matches("(?is).*(controller|quorum|generation|fenced).*"))
@@ -145,7 +145,7 @@ final class PuzzleJourneyTest {
     /// What a student reads without opening a panel.
     private List<String> texts(Drawing stage) {
         return Stream.of(
-                        Stream.of(((Labeled) open.node("#puzzle-text")).getText()),
+                        Stream.of("#puzzle-goal", "#puzzle-sentence", "#puzzle-text").filter(open::has).map(id -> ((Labeled) open.node(id)).getText()),
                         stage.labels().stream().map(Shape.Label::text),
                         stage.elements().stream().map(DrawnElement::tip))
                 .flatMap(each -> each)
