@@ -24,8 +24,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
     <kafka.version>4.4.0</kafka.version>
-    <javafx.version>26.0.2</javafx.version>
-    <jackson.version>2.21.10</jackson.version>
+    <javafx.version>27.0.1.1</javafx.version>
+    <!-- Kafka Streams and Kafka's tools need Jackson 2, and one Jackson is enough. -->
+    <jackson.version>2.23.1</jackson.version>
     <junit.version>6.1.3</junit.version>
     <slf4j.version>2.0.20</slf4j.version>
     <testfx.version>4.0.18</testfx.version>
@@ -114,12 +115,12 @@
     <dependency>
       <groupId>org.controlsfx</groupId>
       <artifactId>controlsfx</artifactId>
-      <version>11.2.6</version>
+      <version>11.2.7</version>
     </dependency>
     <dependency>
       <groupId>io.github.mkpaz</groupId>
       <artifactId>atlantafx-base</artifactId>
-      <version>2.1.0</version>
+      <version>3.0.0</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -136,7 +137,7 @@
     <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
-      <version>1.8</version>
+      <version>1.9</version>
     </dependency>
     <!-- Finds the lines in which the text of a picture has changed. -->
     <dependency>
@@ -202,7 +203,7 @@
       <!-- For the Java programs of the lessons on databases. -->
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
-      <version>3.54.1.0</version>
+      <version>3.55.0.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -223,7 +224,7 @@
         <!-- It prints although Maven is quiet, and before Maven downloads the dependencies. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-help-plugin</artifactId>
-        <version>3.5.2</version>
+        <version>3.6.0</version>
         <executions>
           <execution>
             <id>greeting</id>
@@ -236,9 +237,27 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Vitrine needs Maven 3.10 or newer: https://maven.apache.org/download.cgi</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <!-- Before the toolchains plugin. The scripts choose the JDK, the number of JVMs for tests, and the version. -->
@@ -274,7 +293,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.2.0</version>
         <executions>
           <execution>
             <!-- The jar of a library's earlier version would stay beside the new one. -->
@@ -378,7 +397,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- JavaFX keeps pictures of borders and draws them again with faint edges. Whether it does
                depends on the tests before, so the golden pictures are drawn without them.
@@ -480,7 +499,7 @@
                   <artifactId>kafka-raft</artifactId>
                   <version>${kafka.version}</version>
                 </artifactItem>
-                <!-- The tools read their options with these two. -->
+                <!-- The tools read their options with these two, in the versions that Kafka names. -->
                 <artifactItem>
                   <groupId>net.sf.jopt-simple</groupId>
                   <artifactId>jopt-simple</artifactId>
@@ -501,7 +520,7 @@
                 <artifactItem>
                   <groupId>commons-validator</groupId>
                   <artifactId>commons-validator</artifactId>
-                  <version>1.10.1</version>
+                  <version>1.11.0</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -521,7 +540,7 @@
                 <artifactItem>
                   <groupId>com.google.guava</groupId>
                   <artifactId>guava</artifactId>
-                  <version>33.6.0-jre</version>
+                  <version>33.8.0-jre</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>com.google.guava</groupId>
@@ -531,12 +550,12 @@
                 <artifactItem>
                   <groupId>org.commonmark</groupId>
                   <artifactId>commonmark</artifactId>
-                  <version>0.29.0</version>
+                  <version>0.33.0</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.commonmark</groupId>
                   <artifactId>commonmark-ext-gfm-tables</artifactId>
-                  <version>0.29.0</version>
+                  <version>0.33.0</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -553,7 +572,7 @@
                 <artifactItem>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
-                  <version>2.50.0</version>
+                  <version>2.54.0</version>
                   <classifier>with-dependencies</classifier>
                 </artifactItem>
                 <artifactItem>
@@ -574,7 +593,7 @@
                 <artifactItem>
                   <groupId>org.checkerframework</groupId>
                   <artifactId>checker-qual</artifactId>
-                  <version>4.3.1</version>
+                  <version>4.5.0</version>
                 </artifactItem>
               </artifactItems>
             </configuration>
@@ -630,7 +649,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <!-- mvn -q: compiles what has changed. A warning of a newer JDK does not keep the window from opening. -->
@@ -802,7 +821,7 @@
         <!-- mvn -q package: target/vitrine, with the JavaFX of this machine's platform. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.7.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>package</id>
@@ -1111,7 +1130,7 @@
         <dependency>
           <groupId>org.pitest</groupId>
           <artifactId>pitest-command-line</artifactId>
-          <version>1.30.2</version>
+          <version>1.31.0</version>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -22,11 +22,7 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/tools
       - name: Take the version from the tag
         if: github.ref_type == 'tag'
         shell: bash

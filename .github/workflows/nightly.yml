@@ -23,11 +23,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: SUDO=sudo .ci/install
       - run: ${{ matrix.command }}
       - uses: actions/upload-artifact@v7
@@ -45,13 +41,10 @@ jobs:
     steps:
       # setup-java checks the signature of the JDK with gnupg.
       - run: >-
-          apt-get update && apt-get install -y git gnupg maven npm chromium firefox-esr poppler-utils
+          apt-get update && apt-get install -y git gnupg curl libatomic1 chromium firefox-esr poppler-utils
           fonts-dejavu-core libgtk-3-0 libxtst6 libxxf86vm1 libgl1
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
+      - uses: ./.github/actions/tools
       - run: mvn -B -q -DskipTests package && npm ci --prefix src/test/js
       - run: target/vitrine/bin/vitrine export course --html target/site
       - run: node src/test/js/pages.mjs target/site/lessons/*.html

@@ -13,11 +13,7 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: mvn -B -q package -DskipTests "-Daddress=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - run: target/vitrine/bin/vitrine export course --html target/site --language en
       - run: target/vitrine/bin/vitrine export course --html target/site/de --language de

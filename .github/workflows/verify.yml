@@ -17,11 +17,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: SUDO=sudo .ci/install
         if: runner.os == 'Linux'
       - run: mvn -B -q verify
@@ -38,11 +34,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: ./.github/actions/tools
       - run: SUDO=sudo .ci/install
       - run: mvn -B -q verify -Pall -Dsweeps=part
       - uses: actions/upload-artifact@v7

@@ -6,7 +6,7 @@ module dev.vitrine {
     requires static org.jspecify;
     requires kafka.clients;
     requires kafka.streams;
-    requires re2j;
+    requires com.google.re2j;
     requires org.slf4j;
     requires org.yaml.snakeyaml;
     requires info.picocli;

@@ -8,7 +8,7 @@ import java.lang.classfile.CodeTransform;
 import java.lang.invoke.MethodHandles;
 import java.util.Set;
 
-/// Changes classes of the headless platform of JavaFX 26, before JavaFX has loaded them.
+/// Changes classes of the headless platform of JavaFX, before JavaFX has loaded them.
 final class HeadlessClasses {
     private static final String PACKAGE = "com.sun.glass.ui.headless.";
 

@@ -8,7 +8,7 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.util.Set;
 
-/// Lets the headless robot of JavaFX 26 release a mouse button as a real mouse does. Its own event
+/// Lets the headless robot of JavaFX release a mouse button as a real mouse does. Its own event
 /// says that the button is still down, so each node that it has clicked stays pressed.
 ///
 /// JUnit finds this class as a service, and calls it before JavaFX has loaded its robot class.

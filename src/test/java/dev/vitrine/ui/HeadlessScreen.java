@@ -7,8 +7,8 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeTransform;
 import java.util.Set;
 
-/// Stops the headless platform of JavaFX 26 from copying windows to its screen, which no test
-/// reads. The windows are still painted. The copy has two faults:
+/// Stops the headless platform of JavaFX from copying windows to its screen, which no test reads.
+/// The windows are still painted. The copy has two faults:
 ///
 /// - It makes two objects for each pixel, and takes more than half of a journey's processor time.
 /// - It does not clip a window to the screen of 1000 by 1000 pixels, and then throws.
