@@ -203,7 +203,7 @@ public final class VitrineCommand implements Callable<Integer> {
                 .findFirst()
                 .<List<Class<?>>>map(List::of)
                 .orElse(SUBCOMMANDS)
-                .forEach(line::addSubcommand);
+                .forEach(each -> line.addSubcommand(new CommandLine(each)));
         return line;
     }
 
