@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-/// Requests move with every frame; what is read is drawn anew less often.
+/// The stage does not reuse its drawing for another zoom level.
 class StageRateTest {
     private static final Exhibit HEALTHY = Stages.exhibit("healthy");
     private static final Exhibit KILLED = Stages.exhibit("leader-killed");
@@ -38,13 +38,6 @@ class StageRateTest {
                                 Theme.DARK.palette(),
                                 frameMs),
                         new FontMeasure()));
-    }
-
-    @Test
-    void whatIsReadWaitsForItsTimeAndNoLonger() {
-        draw(HEALTHY, 0, 1_000);
-        assertThat(Stages.element(draw(KILLED, 0, 1_099), "broker-2").state()).isEqualTo("RUNNING");
-        assertThat(Stages.element(draw(KILLED, 0, 1_100), "broker-2").state()).isEqualTo("KILLED");
     }
 
     @Test

@@ -145,7 +145,9 @@ final class PuzzleJourneyTest {
     /// What a student reads without opening a panel.
     private List<String> texts(Drawing stage) {
         return Stream.of(
-                        Stream.of("#puzzle-goal", "#puzzle-sentence", "#puzzle-text").filter(open::has).map(id -> ((Labeled) open.node(id)).getText()),
+                        Stream.of("#puzzle-goal", "#puzzle-sentence", "#puzzle-text")
+                                .filter(open::has)
+                                .map(id -> ((Labeled) open.node(id)).getText()),
                         stage.labels().stream().map(Shape.Label::text),
                         stage.elements().stream().map(DrawnElement::tip))
                 .flatMap(each -> each)

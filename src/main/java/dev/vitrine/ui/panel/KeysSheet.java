@@ -63,6 +63,7 @@ public final class KeysSheet extends VBox {
                     new Row(
                             "←  →",
                             english("during a failover or rebalance: previous or next phase")),
+                    new Row(english("Page Up  Page Down"), english("the same, with a clicker")),
                     new Row(english("Backspace"), english("in a lesson go one step back")),
                     new Row(".", english("do one step while time is paused")),
                     new Row(english("Esc"), english("clear the selection")),
