@@ -57,7 +57,9 @@
     <javafx.directory>${project.build.directory}/javafx</javafx.directory>
     <lint.phase>none</lint.phase>
     <lint.directory>${project.build.directory}/lint</lint.directory>
+    <!-- MixedMutabilityReturnType asks for Guava's collections. -->
     <lint.source.flags>
+      -Xep:MixedMutabilityReturnType:OFF
       -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF
       -Xep:InlineFormatString:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.vitrine
       -XepOpt:NullAway:JSpecifyMode=false
@@ -931,7 +933,7 @@
                       -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -Xep:AddressSelection:OFF
                       -Xep:ArrayRecordComponent:OFF -Xep:BadImport:OFF -Xep:ByteBufferBackingArray:OFF
                       -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:ExposedPrivateType:OFF
-                      -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ListRemoveAmbiguous:OFF
+                      -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF
                       -Xep:NonApiType:OFF -Xep:ReferenceEquality:OFF
                       -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF
                     </argument>

@@ -5,8 +5,8 @@ import dev.vitrine.support.text.Message;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
-/// An end of a link: a node, a client, all clients, or any end. Lessons write `2`, `checkout`,
-/// `clients` or `any`.
+/// An end of a link: a node, a client, all clients, or any end. Lessons write "2", "checkout",
+/// "clients" or "any".
 ///
 /// Clients choose their ids, and some ids cannot be written like this. Such a client can only be
 /// named together with all [#CLIENTS].

@@ -31,7 +31,7 @@ final class FilmPosition {
     }
 
     void advance(double passedMs) {
-        atMs = isPlaying ? Math.min(film.lengthMs(), atMs + passedMs) : atMs;
+        atMs = isPlaying ? Math.min((double) film.lengthMs(), atMs + passedMs) : atMs;
     }
 
     void playFrom(long episode, int index) {

@@ -92,7 +92,7 @@ public record Frame(
     public boolean hasStateOf(Frame other) {
         return snapshot == other.snapshot
                 && nowMs() == other.nowMs()
-                && (right == null || other.right == null
+                && ((right == null || other.right == null)
                         ? right == other.right
                         : right.hasStateOf(other.right));
     }

@@ -40,7 +40,7 @@ public record ShownPhase(Episode episode, int index, double sent, boolean isSlow
     ///
     /// @param one null between two episodes, like `other`
     public static boolean areLaidOutAlike(@Nullable ShownPhase one, @Nullable ShownPhase other) {
-        return one == null || other == null
+        return (one == null || other == null)
                 ? Objects.equals(one, other)
                 : one.index == other.index
                         && one.hasArrived() == other.hasArrived()

@@ -17,12 +17,12 @@ import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.run.action.ActionExecutor;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /// Runs the parts of a lesson that only a challenge has: the student's changes before the test, and
@@ -152,7 +152,7 @@ final class ChallengeRun {
             throw new LessonFailedException(
                     say(
                             "After %d seconds the test still waits: %s",
-                            TimeUnit.MILLISECONDS.toSeconds(Activity.SETTLES_MS_MAX), busy[0]));
+                            Duration.ofMillis(Activity.SETTLES_MS_MAX).toSeconds(), busy[0]));
         }
     }
 

@@ -366,18 +366,21 @@ public final class ClientsFold implements Copyable {
         if (client.outside != null) {
             client.outside.requested(event, role, about);
         }
-        if (role == ClientRole.PRODUCER) {
-            client.produces = true;
-            runs.produced(client.name);
-            link.produced.seen(about, event.atMs());
-            if (client.outside == null && !client.consumes && !client.topics.isEmpty()) {
-                about.forEach(id -> client.addTopic(id.topic()));
+        switch (role) {
+            case PRODUCER -> {
+                client.produces = true;
+                runs.produced(client.name);
+                link.produced.seen(about, event.atMs());
+                if (client.outside == null && !client.consumes && !client.topics.isEmpty()) {
+                    about.forEach(id -> client.addTopic(id.topic()));
+                }
             }
-        } else if (role == ClientRole.CONSUMER) {
-            client.consumes = true;
-            link.fetched.seen(about, event.atMs());
-        } else if (role == ClientRole.ADMIN) {
-            client.administers = true;
+            case CONSUMER -> {
+                client.consumes = true;
+                link.fetched.seen(about, event.atMs());
+            }
+            case ADMIN -> client.administers = true;
+            default -> {}
         }
     }
 
