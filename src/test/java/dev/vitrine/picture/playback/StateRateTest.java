@@ -1,7 +1,6 @@
 package dev.vitrine.picture.playback;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// How often the drawn state changes.
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.Stages;
@@ -12,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
+/// How often the drawn state changes.
 final class StateRateTest {
     private static final Snapshot HEALTHY = Stages.exhibit("healthy").snapshot();
     private static final Snapshot KILLED = Stages.exhibit("leader-killed").snapshot();
