@@ -144,6 +144,11 @@ final class TextsAreNotReadBackTest {
                     Map.entry(
                             "model.projection.episode.GroupEpisodes",
                             "Kafka's name of an exception"),
+                    Map.entry(
+                            "model.projection.episode.GroupRebalances", "Kafka's name of an error"),
+                    Map.entry("model.projection.news.RecordPhases", "the value of acks"),
+                    Map.entry("picture.signs.rules.GroupRule", "Kafka's name of an assignor"),
+                    Map.entry("run.player.replay.TopicReplay", "the names of settings"),
                     Map.entry("picture.motion.MovingShapes", "the numbers in a label, to move it"),
                     Map.entry("picture.logs.CellNames", "the number at the end of a key"),
                     Map.entry("picture.signs.rules.ObstacleRule", "words, to shorten them"),

@@ -39,9 +39,9 @@ import java.util.concurrent.Callable;
         name = "export",
         description =
                 "Write a lesson, a course or a recording as web pages that replay it, as a picture"
-                    + " or as a film. Or write the events of a recording as text, one JSON object"
-                    + " per line. If the recording is cut off or corrupt, writes what can be read"
-                    + " and exits with code 1.",
+                    + " or as a film. Or write the messages of a recording's episodes, or its"
+                    + " events as one JSON object per line. If the recording is cut off or corrupt,"
+                    + " writes what can be read and exits with code 1.",
         sortOptions = false)
 final class Export implements Callable<Integer> {
     private static final Path STANDARD_OUTPUT = Path.of("-");
@@ -86,6 +86,8 @@ final class Export implements Callable<Integer> {
                             + " such as 1.2-1.4. Default: the last step; for a film, all steps.")
     private @Nullable String step;
 
+    @Mixin private MessagesOptions messages = new MessagesOptions();
+
     @Mixin private RunPartOptions part = new RunPartOptions();
 
     @Mixin private CaseOption hidden = new CaseOption();
@@ -96,6 +98,9 @@ final class Export implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (messages.isGiven()) {
+            return writeMessages() ? 0 : ExitCodes.FAILED;
+        }
         if (picture != null || step != null) {
             return writePicture() ? 0 : ExitCodes.FAILED;
         }
@@ -121,6 +126,26 @@ final class Export implements Callable<Integer> {
         }
         if (hidden.isGiven() && (isRun || isCourse)) {
             throw new CommandException("--case needs a diagnosis, and " + source + " is none");
+        }
+    }
+
+    private boolean writeMessages() {
+        if (!isRecording()
+                || html != null
+                || events != null
+                || picture != null
+                || step != null
+                || part.isGiven()
+                || hidden.isGiven()) {
+            throw new CommandException(
+                    "--messages needs a recording and no other output, as in: export run.vitrine"
+                            + " --messages -");
+        }
+        Path to = messages.checkedFile();
+        in.use();
+        try (Recording recording = RecordingFile.open(source)) {
+            messages.write(recording, to, spec.commandLine().getOut());
+            return reportDamage(recording);
         }
     }
 

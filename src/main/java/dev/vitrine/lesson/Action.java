@@ -896,10 +896,22 @@ public sealed interface Action {
     /// Moves a partition.
     ///
     /// @param replicas the brokers that will hold it, the preferred leader first
-    record Reassign(TopicPartition partition, List<Integer> replicas) implements Administrative {
+    /// @param throttle the bytes a second that each new replica may copy
+    record Reassign(TopicPartition partition, List<Integer> replicas, int throttle)
+            implements Administrative {
+        public static final int NO_THROTTLE = 0;
+
+        public Reassign(TopicPartition partition, List<Integer> replicas) {
+            this(partition, replicas, NO_THROTTLE);
+        }
+
         @Override
         public String text() {
-            return "move " + partition + " to brokers " + brokers();
+            return "move "
+                    + partition
+                    + " to brokers "
+                    + brokers()
+                    + (throttle == NO_THROTTLE ? "" : " at " + throttle + " bytes a second");
         }
 
         @Override
@@ -909,7 +921,10 @@ public sealed interface Action {
 
         @Override
         public String sentence(Snapshot then) {
-            return say("%s gets its replicas on these brokers: %s.", partition, brokers());
+            String move = say("%s gets its replicas on these brokers: %s.", partition, brokers());
+            return throttle == NO_THROTTLE
+                    ? move
+                    : move + " " + say("A throttle allows %s bytes a second.", throttle);
         }
 
         @Override

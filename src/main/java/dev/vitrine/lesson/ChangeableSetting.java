@@ -230,7 +230,8 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
                     .mapToObj(topic.replicas()::get)
                     .findFirst();
         }
-        return action instanceof Action.Reassign(var id, var replicas) && id.toString().equals(name)
+        return action instanceof Action.Reassign(var id, var replicas, int _)
+                        && id.toString().equals(name)
                 ? Optional.of(replicas)
                 : Optional.empty();
     }
@@ -254,7 +255,7 @@ public record ChangeableSetting(Owner owner, String name, String setting, List<S
         } else if (action instanceof Action.Configure set) {
             return new Action.Configure(set.owner(), setting, value.equals(DEFAULT) ? null : value);
         } else if (action instanceof Action.Reassign move) {
-            return new Action.Reassign(move.partition(), brokers(value));
+            return new Action.Reassign(move.partition(), brokers(value), move.throttle());
         }
         return action instanceof Action.CreatePartitions
                 ? new Action.CreatePartitions(name, number(value), List.of())

@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
 /// @param running whether the cluster continues while the step waits for the student
 /// @param varies whether the stage after the step differs from run to run
 /// @param pace of the failovers and rebalances in the step
+/// @param followed the record whose way is shown after the step; null for none
 /// @param explains the terms that the step explains
 /// @param repeat the id of the lesson that teaches the answer to the step's question; empty for
 ///   none
@@ -34,6 +35,7 @@ public record Guidance(
         boolean running,
         boolean varies,
         Pace pace,
+        @Nullable RecordOffset followed,
         List<GlossaryTerm> explains,
         String repeat,
         String notes,
@@ -56,6 +58,7 @@ public record Guidance(
                 running,
                 false,
                 Pace.USUAL,
+                null,
                 List.<GlossaryTerm>copyOf(introduces),
                 "",
                 "",
@@ -73,6 +76,7 @@ public record Guidance(
                 running,
                 varies,
                 pace,
+                followed,
                 explains,
                 repeat,
                 change.apply(notes),

@@ -232,6 +232,7 @@ public record PuzzleLessons(Lesson lesson) {
                         false,
                         true,
                         Pace.USUAL,
+                        null,
                         List.of(),
                         "",
                         "",

@@ -12,4 +12,9 @@ public record RecordPlace(TopicPartition id, int node, long offset, int leaderEp
     public boolean isOfEpoch(int epoch) {
         return leaderEpoch < 0 || epoch < 0 || epoch == leaderEpoch;
     }
+
+    /// The record that the leader has at an offset last.
+    public static RecordPlace of(TopicPartition id, long offset) {
+        return new RecordPlace(id, -1, offset, -1);
+    }
 }

@@ -190,6 +190,23 @@ final class RecordBrowser implements RecordActions, RecordPanel.Listener {
         tabs.open(tabs.logs().id());
     }
 
+    /// Closes the panel, so that the whole stage can show the way.
+    @Override
+    public void onFollow(RecordPlace place) {
+        hide();
+        view.model().selectionProperty().set(null);
+        Futures.whenDone(
+                view.playback().follow(place),
+                (isFound, failure) -> {
+                    if (failure != null || !isFound) {
+                        notifications.report(
+                                say(
+                                        "The recording of this run does not have the moment at"
+                                                + " which this record was written."));
+                    }
+                });
+    }
+
     @Override
     public void onCopied() {
         notifications.info(say("Copied to the clipboard."));

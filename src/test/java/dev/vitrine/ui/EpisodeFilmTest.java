@@ -124,10 +124,10 @@ final class EpisodeFilmTest {
         assertThat(frames.stream().map(Frame::sentence).distinct().toList())
                 .startsWith(
                         "Broker 2 is dead, so nobody can write or read orders-1.",
-                        "Broker 3 is elected as the new controller.",
+                        "Broker 3 asks for votes, gets a majority, and is the new controller.",
                         "The controller waits for a heartbeat from broker 2.",
                         "The controller makes broker 3 the leader of orders-1.",
-                        "cook1 and shop learn who leads now, and turn to the new leader.");
+                        "cook1 and shop ask brokers 1 and 3 who leads now.");
         assertThat(marks(frames))
                 .contains("controller", "heartbeat", "no heartbeat", "broker 3 leads orders-1");
     }
@@ -196,12 +196,25 @@ final class EpisodeFilmTest {
                 card);
         assertSentencesStay(frames);
         assertThat(marks(frames))
-                .contains("coordinator", "join", "give up partitions")
-                .anyMatch(each ->
-                        each.matches(
-                                protocol.equals("consumer")
-                                        ? "assignment"
-                                        : "assignment by cook\\d"));
+                .contains("coordinator", "I want to join", "you have orders-1")
+                .containsAll(
+                        switch (protocol) {
+                            case "eager" ->
+                                    List.of(
+                                            "join again",
+                                            "you compute the assignment",
+                                            "the assignment for all");
+                            case "cooperative" ->
+                                    List.of(
+                                            "join again",
+                                            "you compute the assignment",
+                                            "give up orders-1");
+                            default ->
+                                    List.of(
+                                            "computes the assignment",
+                                            "give up orders-1",
+                                            "I have given up orders-1");
+                        });
     }
 
     private static void assertMovesEvenly(

@@ -429,10 +429,11 @@ final class OpenWindow implements AutoCloseable {
         Await.until(
                 text,
                 () ->
-                        window.stage().drawing().shapes().stream()
-                                .anyMatch(each ->
-                                        each instanceof Shape.Label label
-                                                && label.text().equals(text)));
+                        (window.layout().isShown() ? window.layout().stage() : window.stage())
+                                .drawing().shapes().stream()
+                                        .anyMatch(each ->
+                                                each instanceof Shape.Label label
+                                                        && label.text().equals(text)));
     }
 
     /// On the screen, and just inside. On the JavaFX thread.

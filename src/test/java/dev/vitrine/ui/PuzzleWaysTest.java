@@ -215,6 +215,6 @@ final class PuzzleWaysTest {
         student = PuzzleStudent.in("break-one-cook");
         student.make(List.of(move(new Action.CrashClient("shop"))));
 
-        student.reads("#puzzle-text", "no cook has enough work");
+        student.reads("#puzzle-sentence", "no cook has enough work");
     }
 }

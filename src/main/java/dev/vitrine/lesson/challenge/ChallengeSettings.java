@@ -267,7 +267,7 @@ public final class ChallengeSettings {
                     has(Owner.TOPIC, topic, setting);
             case Action.CreatePartitions(String topic, int _, var _) ->
                     has(Owner.TOPIC, topic, ChangeableSetting.PARTITIONS);
-            case Action.Reassign(var id, var _) ->
+            case Action.Reassign(var id, var _, int _) ->
                     has(Owner.PARTITION, id.toString(), ChangeableSetting.REPLICAS);
             case Action.StartProducer(ProducerPlan plan) -> {
                 ProducerPlan now = workload.producerPlan(plan.name());

@@ -280,6 +280,11 @@ public final class LessonSchema {
                                     + " phase until the viewer goes on. Without it, the first of"
                                     + " each kind in the lesson is slow."),
                     field(
+                            "follow",
+                            new Part(TopicFields.RECORD_OFFSET),
+                            "A record whose way is shown after the step, from its key to its"
+                                    + " commit."),
+                    field(
                             "varies",
                             new Bool(),
                             "Whether the stage after the step differs from run to run, for example"

@@ -20,6 +20,7 @@ import dev.vitrine.lesson.Lesson.Topology;
 import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.RecordOffset;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.lesson.Spot;
@@ -305,6 +306,12 @@ public final class LessonWriter {
         json.put("running", step.guidance().running());
         json.put("varies", step.guidance().varies());
         json.put("pace", step.guidance().pace().word());
+        RecordOffset record = step.guidance().followed();
+        if (record != null) {
+            FieldWriter place = json.part("follow");
+            place.put("partition", record.partition().toString());
+            place.put("offset", record.offset());
+        }
         json.put("introduces", words(step.guidance().explains()));
         json.put("repeat", step.guidance().repeat());
         json.put("notes", step.guidance().notes());

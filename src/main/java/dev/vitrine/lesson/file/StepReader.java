@@ -12,6 +12,7 @@ import dev.vitrine.lesson.Measure;
 import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Pace;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.RecordOffset;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.Trial;
@@ -103,6 +104,7 @@ final class StepReader {
                         fields.has("pace")
                                 ? Pace.valueOf(fields.text("pace").toUpperCase(Locale.ROOT))
                                 : Pace.USUAL,
+                        fields.has("follow") ? followed(fields.part("follow")) : null,
                         fields.texts("introduces").stream().map(GlossaryTerm::of).toList(),
                         fields.text("repeat"),
                         fields.text("notes"),
@@ -256,5 +258,9 @@ final class StepReader {
                 output,
                 condition(fields, "rightIf"),
                 fields.text("reply"));
+    }
+
+    private RecordOffset followed(SchemaFields fields) {
+        return new RecordOffset(TopicFields.partition(actions, fields), fields.integer("offset"));
     }
 }

@@ -92,7 +92,19 @@ final class TopicFields {
                             "replicas",
                             new Items(new Whole(1, BROKERS_MAX), 1, BROKERS_MAX),
                             "The brokers that will hold the partition; the first one is the"
-                                    + " preferred leader."));
+                                    + " preferred leader."),
+                    field(
+                            "throttle",
+                            new Whole(0, Integer.MAX_VALUE).orElse(Action.Reassign.NO_THROTTLE),
+                            "How many bytes a second each new replica may copy. Default: no"
+                                    + " limit."));
+
+    static final ObjectSchema RECORD_OFFSET =
+            object(
+                    "recordOffset",
+                    "the place of a record",
+                    required("partition", new Text(), "The partition, such as orders-0."),
+                    required("offset", new Whole(0, Integer.MAX_VALUE), "The record's offset."));
 
     static final ObjectSchema ELECT =
             object(
@@ -197,7 +209,9 @@ final class TopicFields {
 
     static Action reassign(ActionReader reader, SchemaFields fields) {
         return new Action.Reassign(
-                movable(reader, fields), nodes(reader, fields, fields.list("replicas")));
+                movable(reader, fields),
+                nodes(reader, fields, fields.list("replicas")),
+                fields.integer("throttle"));
     }
 
     /// No action creates Kafka's internal topics, but their replicas can move.
@@ -211,6 +225,7 @@ final class TopicFields {
     static void write(FieldWriter json, Action.Reassign move) {
         json.put("partition", move.partition().toString());
         json.put("replicas", move.replicas());
+        json.put("throttle", move.throttle());
     }
 
     static Action elect(ActionReader reader, SchemaFields fields) {

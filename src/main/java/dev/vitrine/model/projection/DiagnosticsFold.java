@@ -115,6 +115,10 @@ final class DiagnosticsFold implements Copyable {
         return checks.violated();
     }
 
+    void markGap() {
+        episodes.markGap();
+    }
+
     void inOrder(boolean now) {
         checks.inOrder(now);
     }

@@ -148,6 +148,7 @@ public final class Projector implements Copyable {
         }
         if (!isInOrder) {
             messages.someAreMissing(atMs);
+            diagnostics.markGap();
             tellOfGap();
         }
     }
@@ -175,6 +176,7 @@ public final class Projector implements Copyable {
             case Event.DateChanged e -> traffic.dateChanged(e);
             case Event.NodeStarted e -> {
                 nodes.started(e);
+                topics.nodeStarted(e.node());
                 deliveries.nodeStarted(e.node());
             }
             case Event.NodePaused e -> {

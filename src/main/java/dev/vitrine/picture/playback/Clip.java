@@ -46,7 +46,10 @@ public record Clip(Recording left, @Nullable Recording right, RunSpan span, doub
         return Stream.iterate(
                 first,
                 Objects::nonNull,
-                before -> span.isEmpty() ? null : next(playback, before.frameMs() + stepMs));
+                before ->
+                        span.isEmpty() && direction.followed() == null
+                                ? null
+                                : next(playback, before.frameMs() + stepMs));
     }
 
     private static @Nullable Frame next(Playback playback, long frameMs) {

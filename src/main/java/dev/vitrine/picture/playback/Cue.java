@@ -1,5 +1,6 @@
 package dev.vitrine.picture.playback;
 
+import dev.vitrine.model.projection.snapshot.Arrow;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Phase;
 
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -25,9 +27,34 @@ record Cue(Episode episode, int index) {
     /// The events of a phase are shown together if they happened within this time.
     static final long TOGETHER_MS = 600;
 
-    /// The event up to which the picture jumps when the phase's message has arrived.
+    /// The event up to which the picture jumps when the phase's messages have arrived.
     Episode.Mark result() {
-        return phase().last().atMs() - atMs() <= TOGETHER_MS ? phase().last() : phase().first();
+        boolean isTogether = isOfRecord() || phase().last().atMs() - atMs() <= TOGETHER_MS;
+        return isTogether ? phase().last() : phase().first();
+    }
+
+    boolean isOfRecord() {
+        return episode.kind() == Episode.Kind.RECORD;
+    }
+
+    /// The number of turns in which messages travel. A decision takes a turn, also without a
+    /// message.
+    int turns() {
+        return Math.max(
+                Arrow.inTurns(phase().arrows()).size(), phase().step().isDecision() ? 1 : 0);
+    }
+
+    /// The moment that the stage shows while the messages of a turn travel: the one before they are
+    /// sent. The first turn shows the moment before the phase, unless an action has begun the
+    /// phase.
+    Episode.Mark before(int turn) {
+        List<List<Arrow>> turns = Arrow.inTurns(phase().arrows());
+        Episode.Mark at = phase().first();
+        if (turn < turns.size() && (turn > 0 || phase().step().isAction())) {
+            Episode.Mark sent = turns.get(turn).getFirst().first();
+            at = sent.events() > at.events() ? sent : at;
+        }
+        return new Episode.Mark(at.events() - 1, at.atMs());
     }
 
     Phase phase() {
@@ -46,15 +73,16 @@ record Cue(Episode episode, int index) {
     ///
     /// @param current null between two episodes
     /// @param passed the number of events that the picture has shown already
-    /// @param isLive whether `newest` is the present, which the picture must not leave for long
+    /// @param presentMs the time of a running cluster, which the picture must not leave for long;
+    ///   empty in the past
     static Optional<Cue> next(
             @Nullable Cue current,
-            Moment newest,
+            List<Episode> all,
             long passed,
-            boolean isLive,
+            OptionalLong presentMs,
             Predicate<Episode> isPlayed) {
         List<Cue> others = new ArrayList<>();
-        for (Episode each : newest.snapshot().diagnostics().episodes()) {
+        for (Episode each : all) {
             if (each.phases().getLast().first().events() > passed
                     && (current == null || each.id() != current.episode.id())
                     && isPlayed.test(each)) {
@@ -76,7 +104,8 @@ record Cue(Episode episode, int index) {
             return Optional.empty();
         }
         return Optional.of(
-                isLive && newest.nowMs() - others.getFirst().atMs() > BACKLOG_MS_MAX
+                presentMs.isPresent()
+                                && presentMs.getAsLong() - others.getFirst().atMs() > BACKLOG_MS_MAX
                         ? others.getLast()
                         : others.getFirst());
     }

@@ -4,6 +4,7 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Pace;
+import dev.vitrine.lesson.RecordOffset;
 import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.lesson.Term;
 
@@ -22,6 +23,7 @@ import java.util.stream.LongStream;
 /// @param names the names on the cards
 /// @param slowdown how many times longer records travel; 0 if they do not travel
 /// @param start null unless free play has just started a cluster
+/// @param followed the record whose way a clip shows at its end; null for none
 public record Direction(
         Screen screen,
         boolean playsEpisodes,
@@ -29,7 +31,20 @@ public record Direction(
         @Nullable Pace pace,
         ShownNames names,
         int slowdown,
-        @Nullable Start start) {
+        @Nullable Start start,
+        @Nullable RecordOffset followed) {
+    /// A direction that follows no record.
+    public Direction(
+            Screen screen,
+            boolean playsEpisodes,
+            @Nullable Set<Term> known,
+            @Nullable Pace pace,
+            ShownNames names,
+            int slowdown,
+            @Nullable Start start) {
+        this(screen, playsEpisodes, known, pace, names, slowdown, start, null);
+    }
+
     /// Shows each state as it is.
     public static final Direction NONE =
             new Direction(Screen.NONE, false, null, null, ShownNames.NONE, 0, null);
@@ -87,7 +102,8 @@ public record Direction(
                 paceOf(lesson, steps.get(index)),
                 lesson.names(),
                 1,
-                null);
+                null,
+                steps.get(index).guidance().followed());
     }
 
     /// The direction of a recorded run's page or film. The run's first client ends its start.
@@ -120,12 +136,13 @@ public record Direction(
                 pace == Pace.WAIT ? Pace.SLOW : pace,
                 names,
                 Math.min(1, slowdown),
-                start);
+                start,
+                followed);
     }
 
     /// A copy in which no record travels.
     public Direction withoutTravel() {
-        return new Direction(screen, playsEpisodes, known, pace, names, 0, start);
+        return new Direction(screen, playsEpisodes, known, pace, names, 0, start, followed);
     }
 
     boolean isOfLesson() {

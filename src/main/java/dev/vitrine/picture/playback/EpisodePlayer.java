@@ -4,20 +4,21 @@ import dev.vitrine.lesson.Pace;
 import dev.vitrine.model.projection.news.PhaseText;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Step;
-import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.PhaseDetail;
 import dev.vitrine.picture.scene.ShownPhase;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /// Moves a position forward, and gives each phase of an episode its time on the screen. A running
 /// cluster never waits: the picture falls behind, and catches up after the episode.
 ///
 /// ```text
-/// a phase:  its message travels ──► the result of its events ──► on to the next phase
-///           (the moment before)     (slower than the cluster)
+/// a phase:  its messages travel, in turns ──► the result of its events ──► on to the next phase
+///           (the moment before each)          (slower than the cluster)
 /// ```
 final class EpisodePlayer {
     /// Between two live episodes, the picture jumps over a longer gap instead of fast-forwarding.
@@ -41,6 +42,7 @@ final class EpisodePlayer {
     ///   screen; [#LIVE] to follow the head
     /// @param isAtEnd whether the head stays where it is
     /// @param plays whether the screen wants an episode
+    /// @param knowsCoordinators whether the viewer can understand what members ask about them
     /// @param pace of a script's step; null in free play
     /// @param isReady false while travelling records or a sentence need more time
     /// @param isAnswering whether the viewer has just acted, so that nothing should wait
@@ -48,6 +50,7 @@ final class EpisodePlayer {
             double speed,
             boolean isAtEnd,
             Predicate<Episode> plays,
+            boolean knowsCoordinators,
             @Nullable Pace pace,
             boolean isReady,
             boolean isAnswering) {
@@ -60,12 +63,17 @@ final class EpisodePlayer {
 
     private final Position position;
     private final EpisodePaces paces;
+    private final Episodes episodes;
 
     /// The phase on the screen; null between two episodes.
     private @Nullable Cue cue;
 
-    private PhaseTimes times = PhaseTimes.quick(false);
+    private PhaseTimes times = PhaseTimes.quick(0, false);
     private @Nullable PhaseText text;
+
+    /// The cluster's time that the phase has reached.
+    private double reachedMs;
+
     private long inPhaseMs;
     private long inEpisodeMs;
     private Pace pace = Pace.QUICK;
@@ -94,6 +102,7 @@ final class EpisodePlayer {
     EpisodePlayer(Position position, EpisodePaces paces) {
         this.position = position;
         this.paces = paces;
+        episodes = new Episodes(position);
     }
 
     /// Ends the episode on the screen. Later phases can still be played.
@@ -132,7 +141,7 @@ final class EpisodePlayer {
     ///
     /// @return false if the head does not have that phase
     boolean replay(long id, int index) {
-        Optional<Cue> found = find(id, index);
+        Optional<Cue> found = episodes.find(id, index);
         found.ifPresent(again -> {
             isReplay = true;
             inEpisodeMs = 0;
@@ -140,6 +149,11 @@ final class EpisodePlayer {
             goBackTo(again);
         });
         return found.isPresent();
+    }
+
+    /// Makes the way of a record known, so that [#replay] can show it.
+    void follow(Episode way) {
+        episodes.follow(way);
     }
 
     /// Goes on to the next phase as soon as that has happened, or ends the episode after its last.
@@ -166,19 +180,17 @@ final class EpisodePlayer {
         enter(earlier, true);
     }
 
-    private Optional<Cue> find(long id, int index) {
-        return position.head().snapshot().diagnostics().episodes().reversed().stream()
-                .filter(each -> each.id() == id && index < each.phases().size())
-                .findFirst()
-                .map(each -> new Cue(each, index));
-    }
-
     /// @param screenMs the time on the screen since the last call
     void advance(long screenMs, Course course) {
         long passedMs = isPaused || position.lacksEvents() ? 0 : screenMs;
-        if (cue != null) {
-            cue = find(cue.episode().id(), cue.index()).orElse(null);
+        episodes.setKnowsCoordinators(course.knowsCoordinators);
+        Cue before = cue;
+        if (before != null) {
+            cue = episodes.find(before.episode().id(), before.index()).orElse(null);
             isReplay &= cue != null;
+            if (cue != null && (!cue.phase().equals(before.phase()) || showsProgress(cue))) {
+                renew(cue);
+            }
         }
         if (cue == null) {
             approach(passedMs, course);
@@ -190,9 +202,11 @@ final class EpisodePlayer {
     private @Nullable Cue after(@Nullable Cue current, long events, Course course) {
         return Cue.next(
                         current,
-                        position.head(),
+                        episodes.ofHead(),
                         events,
-                        course.isLive(),
+                        course.isLive()
+                                ? OptionalLong.of(position.head().nowMs())
+                                : OptionalLong.empty(),
                         each -> each.id() != skippedId && !isReplay && course.plays.test(each))
                 .orElse(null);
     }
@@ -208,7 +222,7 @@ final class EpisodePlayer {
             position.show(ms, shownEvents, Long.MAX_VALUE);
             // An episode that is not played now must not be played later.
             passed =
-                    head.snapshot().diagnostics().episodes().stream()
+                    episodes.ofHead().stream()
                             .mapToLong(each -> each.phases().getLast().first().events())
                             .reduce(passed, Math::max);
         } else if (ms >= goalMs && mayBegin(next, course)) {
@@ -257,7 +271,7 @@ final class EpisodePlayer {
     private boolean isTypical(Episode episode) {
         return switch (episode.kind()) {
             case FAILOVER -> !episode.phases().getFirst().moves().isEmpty();
-            case RETURN -> true;
+            case RETURN, MOVE, RECORD -> true;
             case ELECTION -> false;
             case REBALANCE -> position.shown().snapshot().hasMembers(episode.group());
         };
@@ -267,27 +281,98 @@ final class EpisodePlayer {
     ///
     /// @param goesBack whether the picture must first show the moment before the phase
     private void enter(Cue next, boolean goesBack) {
-        Snapshot head = position.head().snapshot();
-        boolean hasLead =
-                goesBack || (PhaseTimes.hasMessage(next.phase().step()) && !head.isWatched());
         cue = next;
         lastId = next.episode().id();
         inPhaseMs = 0;
         isReleased = false;
-        if (pace == Pace.QUICK) {
-            times = PhaseTimes.quick(hasLead);
-        } else {
-            text = PhaseText.of(next.episode(), next.phase(), head);
-            times = PhaseTimes.slow(hasLead, text);
-        }
+        reachedMs = (double) next.atMs();
         passed = next.events() - 1;
+        times = tell(next, Math.max(next.turns(), goesBack ? 1 : 0));
+    }
+
+    /// Sets the sentence of a phase, and returns the times that it needs.
+    private PhaseTimes tell(Cue current, int turns) {
+        Moment seen = showsProgress(current) ? position.shown() : position.head();
+        if (isSlow() || showsProgress(current)) {
+            PhaseText said = PhaseText.of(current.episode(), current.phase(), seen.snapshot());
+            text = said;
+            if (isSlow()) {
+                return PhaseTimes.slow(turns, said);
+            }
+        } else if (text != null && current.episode().kind() == Episode.Kind.MOVE) {
+            text = PhaseText.of(current.episode(), current.phase(), seen.snapshot());
+        } else if (text != null) {
+            text = text.withResultOf(current.phase());
+        }
+        return PhaseTimes.quick(
+                turns, text != null && current.phase().detail() instanceof PhaseDetail.Standstill);
+    }
+
+    private static boolean showsProgress(Cue current) {
+        return current.episode().kind() == Episode.Kind.MOVE
+                && current.phase().step() == Step.COPYING;
+    }
+
+    /// Takes a phase that has got more messages while it is shown. They travel after the others.
+    private void renew(Cue current) {
+        PhaseTimes next = tell(current, Math.max(current.turns(), times.turns())).atSpeedOf(times);
+        if (next.turns() > times.turns() && inPhaseMs > times.leadMs()) {
+            inPhaseMs = times.leadMs();
+            reachedMs = position.atMs();
+            passed = Math.max(passed, position.shown().events());
+        }
+        times = next;
+    }
+
+    /// Shows a moment of the phase, unless the picture has passed it.
+    private void showExactly(Cue current, Episode.Mark moment) {
+        passed = Math.max(passed, moment.events());
+        reachedMs = Math.max(reachedMs, (double) moment.atMs());
+        if (current.isOfRecord()) {
+            // The way may go on after the head.
+            position.seek((long) reachedMs, passed, passed);
+        } else {
+            position.show(reachedMs, passed, passed);
+        }
+    }
+
+    /// The way of a record jumps from phase to phase, however much time lies between them.
+    private void restOnRecord(Cue current, long passedMs, Course course) {
+        showExactly(current, current.result());
+        if (inPhaseMs < times.stayMs() || waits() || (passedMs == 0 && !isReleased)) {
+            return;
+        }
+        if (current.index() + 1 < current.episode().phases().size()) {
+            Cue next = new Cue(current.episode(), current.index() + 1);
+            enter(next, false);
+            play(next, 0, course);
+        } else {
+            end();
+        }
+    }
+
+    private void end() {
+        cue = null;
+        isReplay = false;
+        isStepping = false;
+        passed = Math.max(passed, position.shown().events());
     }
 
     private void play(Cue current, long passedMs, Course course) {
         inPhaseMs = Math.max(inPhaseMs + passedMs, isReleased ? times.stayMs() : 0);
         inEpisodeMs += passedMs;
         if (inPhaseMs < times.leadMs()) {
-            position.show((double) current.atMs(), passed, passed);
+            Episode.Mark before = current.before((int) (inPhaseMs / times.turnMs()));
+            // A late message must not take the picture past the beginning of another episode.
+            Cue other = after(null, Math.max(passed, current.events()), course);
+            showExactly(
+                    current,
+                    other == null || before.events() < other.events()
+                            ? before
+                            : new Episode.Mark(other.events() - 1, other.atMs()));
+            return;
+        } else if (current.isOfRecord()) {
+            restOnRecord(current, passedMs, course);
             return;
         }
         Episode.Mark result = current.result();
@@ -320,10 +405,7 @@ final class EpisodePlayer {
             }
         } else if ((isReleased || inEpisodeMs >= SentenceTimer.SENTENCE_MS_MIN)
                 && (next != null || !expectsNextPhase(current.episode(), ms, course))) {
-            cue = null;
-            isReplay = false;
-            isStepping = false;
-            passed = Math.max(passed, position.shown().events());
+            end();
         }
     }
 
@@ -346,13 +428,16 @@ final class EpisodePlayer {
             return Math.min(FAST, gapMs / leftMs);
         }
         Step step = current.phase().step();
-        boolean isWait = step == Step.NO_HEARTBEAT || step == Step.MEMBER_IS_MISSED;
+        boolean isWait =
+                step == Step.NO_HEARTBEAT
+                        || step == Step.MEMBER_IS_MISSED
+                        || showsProgress(current);
         return isSlow() && !isWait && current.episode().awaited() != null ? SLOW : 1;
     }
 
     /// Null between two episodes.
     @Nullable ShownPhase phase() {
-        double sent = times.leadMs() == 0 ? 1 : Math.min(1, (double) inPhaseMs / times.leadMs());
+        double sent = times.turns() == 0 ? 1 : Math.min(1, (double) inPhaseMs / times.leadMs());
         return cue == null ? null : new ShownPhase(cue.episode(), cue.index(), sent, isSlow());
     }
 
@@ -373,7 +458,7 @@ final class EpisodePlayer {
                     false,
                     Math.min(1, (double) inPhaseMs / times.stayMs()));
         }
-        return find(lastId, 0)
+        return episodes.find(lastId, 0)
                 .map(Cue::episode)
                 .map(last ->
                         new PhaseList(

@@ -1,11 +1,17 @@
 package dev.vitrine.picture.playback;
 
 import dev.vitrine.cluster.recording.Recording;
+import dev.vitrine.lesson.RecordOffset;
+import dev.vitrine.lesson.Term;
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.model.projection.episode.RecordWay;
+import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.motion.timing.FreePlayPace;
 import dev.vitrine.picture.playback.EpisodePlayer.Course;
 import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.run.RecordPlace;
+import dev.vitrine.run.RecordWays;
 import dev.vitrine.run.RunSpan;
 
 import org.jspecify.annotations.Nullable;
@@ -63,6 +69,9 @@ public final class Playback {
 
     /// Goes back to where the viewer was before a replay; null if there is none.
     private @Nullable Runnable afterReplay;
+
+    /// Whether a clip has begun the way of its step's record.
+    private boolean hasFollowed;
 
     private Frame frame = Frame.EMPTY;
 
@@ -348,10 +357,58 @@ public final class Playback {
         Runnable back = wayBack();
         if (episodes.replay(episode, index)) {
             // A playing past goes on from the episode.
-            afterReplay = past != null && past.isPlaying() ? afterReplay : back;
+            afterReplay =
+                    past != null && past.isPlaying() && episode != RecordWay.ID
+                            ? afterReplay
+                            : back;
             if (past != null) {
                 past.setPlaying(true);
             }
+        }
+    }
+
+    /// Shows the way of a record in slow motion, and then returns.
+    ///
+    /// @return completes on the playback's thread; with false if the recording lacks the record's
+    ///   append
+    public CompletableFuture<Boolean> follow(RecordPlace place) {
+        Source source = left.source;
+        return source.reader()
+                .ask(() -> new RecordWays(source.recording()).of(place))
+                .thenApply(way -> {
+                    if (way.isPresent() && source.equals(left.source)) {
+                        showWay(way.get());
+                    }
+                    return way.isPresent();
+                });
+    }
+
+    private void showWay(Episode way) {
+        Runnable back = isClip ? this::catchUpWithClip : wayBack();
+        if (film != null) {
+            leavePast();
+        }
+        episodes.follow(way);
+        var _ = episodes.replay(way.id(), 0);
+        afterReplay = back;
+        if (past != null) {
+            past.setPlaying(true);
+        }
+    }
+
+    private void catchUpWithClip() {
+        left.position.showHead();
+        episodes.stopAt(left.position.shown().events());
+        settle();
+        afterReplay = null;
+    }
+
+    /// At the end of a clip, follows the record that its step names.
+    private void followDirected(Direction direction) {
+        RecordOffset wanted = direction.followed();
+        if (wanted != null && !hasFollowed && restsOnResult()) {
+            hasFollowed = true;
+            var _ = follow(RecordPlace.of(wanted.partition(), wanted.offset()));
         }
     }
 
@@ -426,6 +483,7 @@ public final class Playback {
             frame = film.frame(screenMs);
             return frame;
         }
+        followDirected(direction);
         boolean wasReplay = episodes.isReplay();
         if (past == null) {
             advanceLive(passedMs, direction);
@@ -491,6 +549,7 @@ public final class Playback {
                 speed,
                 isAtEnd,
                 new PlayedEpisodes(direction, left.position, isAnswering() || isPast(), isClip),
+                direction.knows(Term.CONSUMER_GROUP),
                 direction.pace(),
                 composer.isReady(direction),
                 isAnswering());
@@ -568,6 +627,10 @@ public final class Playback {
 
     /// Whether the playback of a clip rests on its result.
     boolean hasEnded() {
+        return restsOnResult() && (hasFollowed || director.get().followed() == null);
+    }
+
+    private boolean restsOnResult() {
         return past != null
                 && isAtEnd(past)
                 && settledAtMs() <= screenMs

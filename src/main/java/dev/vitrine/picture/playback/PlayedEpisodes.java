@@ -22,7 +22,8 @@ record PlayedEpisodes(Direction direction, Position position, boolean isViewersO
             return false;
         }
         return switch (episode.kind()) {
-            case FAILOVER, RETURN -> direction.knows(Term.LEADER);
+            case FAILOVER, RETURN, MOVE -> direction.knows(Term.LEADER);
+            case RECORD -> true;
             // An election without moves changes only Kafka's own topics.
             case ELECTION ->
                     direction.knows(Term.LEADER) && !episode.phases().getFirst().moves().isEmpty();

@@ -89,8 +89,13 @@ final class Side {
         }
         boolean canFollow = pace.animatesRecords(state) || direction.isOfLesson();
         Snapshot delayed = state;
-        if (isStill || !canFollow || state.isWatched()) {
-            // Nobody has seen the records of a watched cluster travel.
+        boolean showsMessages =
+                phase != null
+                        && (phase.episode().kind() == Episode.Kind.RECORD
+                                || (!phase.hasArrived() && !phase.turn().arrows().isEmpty()));
+        if (isStill || !canFollow || showsMessages || state.isWatched()) {
+            // Nobody has seen the records of a watched cluster travel. While the messages of a
+            // phase move, no record does.
             flow.reset();
         } else {
             flow.setSlowdown(direction.slowdown() * ShownPhase.slowdown(phase));

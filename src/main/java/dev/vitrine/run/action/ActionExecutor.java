@@ -285,7 +285,7 @@ public final class ActionExecutor {
         long atMs = cluster.clock().nowMs();
         BothSides both = sides;
         CompletableFuture<Void> effect = both == null ? begin(action) : both.begin(action);
-        actionLog.add(new ActionLog.Done(atMs, action, scripted, follows));
+        actionLog.add(new ActionLog.Done(atMs, action, scripted, follows, UserRequest.number()));
         return effect;
     }
 
@@ -426,8 +426,7 @@ public final class ActionExecutor {
             case Action.DeleteGroup(String group) -> administrator.deleteGroup(group);
             case Action.RemoveBroker(int broker) ->
                     new BrokerRemoval(cluster, administrator, broker).run();
-            case Action.Reassign(var id, var replicas) ->
-                    administrator.reassign(id.topic(), id.partition(), replicas);
+            case Action.Reassign move -> new ThrottledMove(administrator, move).run();
             case Action.Elect(var id, boolean unclean) ->
                     administrator.elect(id.topic(), id.partition(), unclean);
             case Action.SetOffsets(var offsets) -> administrator.setOffsets(offsets);

@@ -32,8 +32,13 @@ public final class ActionLog {
     /// @param atMs when the action began
     /// @param scripted true for a step of the lesson, false for the user
     /// @param follows whether the action belongs to the same user request as the previous action
-    public record Done(long atMs, Action action, boolean scripted, boolean follows)
+    /// @param number see [UserRequest#numbered]; 0 for none
+    public record Done(long atMs, Action action, boolean scripted, boolean follows, long number)
             implements Entry {
+        public Done(long atMs, Action action, boolean scripted, boolean follows) {
+            this(atMs, action, scripted, follows, 0);
+        }
+
         public Done(long atMs, Action action, boolean scripted) {
             this(atMs, action, scripted, false);
         }

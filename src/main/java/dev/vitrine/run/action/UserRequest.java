@@ -12,6 +12,8 @@ import java.util.function.Function;
 public final class UserRequest {
     private static final ScopedValue<UserRequest> CURRENT = ScopedValue.newInstance();
 
+    private static final ScopedValue<Long> NUMBER = ScopedValue.newInstance();
+
     private final List<Action> actions = new ArrayList<>();
     private Consumer<List<Action>> onEnd = _ -> {};
 
@@ -25,6 +27,16 @@ public final class UserRequest {
             CURRENT.get().isUndo = true;
             work.run();
         });
+    }
+
+    /// Gives the actions of some work a number in the log. The work that undoes them gets the same
+    /// number with a minus sign.
+    public static void numbered(long number, Runnable work) {
+        ScopedValue.where(NUMBER, number).run(work);
+    }
+
+    static long number() {
+        return NUMBER.orElse(0L);
     }
 
     /// Whether this thread is undoing a request.

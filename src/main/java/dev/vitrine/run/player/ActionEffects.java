@@ -69,7 +69,7 @@ final class ActionEffects {
             case Action.RemoveBroker(int broker) -> Effect.of(state(broker) == null);
             case Action.DeleteGroup(String name) -> Effect.of(now.group(name) == null);
             case Action.DeleteTopic(String name) -> Effect.of(now.topic(name) == null);
-            case Action.Reassign(var id, List<Integer> replicas) -> {
+            case Action.Reassign(var id, List<Integer> replicas, int _) -> {
                 PartitionView view = now.partition(id.topic(), id.partition());
                 yield Effect.of(
                         view != null

@@ -41,6 +41,7 @@ public enum OutputKind {
             "[\u00FE\u00FF\\x00\\s]*" + String.join("\\x00?", "Vitrine picture: ".split(""))),
     GIF("a GIF picture", "GIF8"),
     SVG("an SVG picture", "<svg", ".svg"),
+    MESSAGES("a list of messages", "Vitrine messages\\r?\\n"),
     MERMAID("a Mermaid diagram", "sequenceDiagram", ".mmd");
 
     /// As long as the longest lesson, whose fields may have any order.

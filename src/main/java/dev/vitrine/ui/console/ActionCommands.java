@@ -86,13 +86,16 @@ final class ActionCommands {
                                     .add("--delete")
                                     .add("--topic", escapeDots(topic))
                                     .arguments);
-            case Action.Reassign(TopicPartition id, List<Integer> replicas) ->
+            case Action.Reassign(TopicPartition id, List<Integer> replicas, int throttle) ->
                     kafka(
                             say(
                                     "Moves %s. The file %s contains: %s",
                                     id, MOVE_FILE, move(id, replicas)),
                             Tool.REASSIGN_PARTITIONS,
-                            new Options()
+                            (throttle == Action.Reassign.NO_THROTTLE
+                                            ? new Options()
+                                            : new Options()
+                                                    .add("--throttle", Integer.toString(throttle)))
                                     .add("--execute")
                                     .add("--reassignment-json-file", MOVE_FILE)
                                     .arguments);

@@ -1,11 +1,14 @@
 package dev.vitrine.ui.course;
 
 import dev.vitrine.cluster.live.time.DilatableClock;
+import dev.vitrine.lesson.RecordOffset;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.run.RecordPlace;
+import dev.vitrine.support.failure.Failures;
 import dev.vitrine.ui.run.RunView;
 
 import javafx.application.Platform;
@@ -128,6 +131,21 @@ final class LessonPacing implements Pacing {
     @Override
     public void followNextRecord() {
         Platform.runLater(view.playback()::followNextRecord);
+    }
+
+    @Override
+    public void follow(RecordOffset record) throws InterruptedException {
+        CompletableFuture<Boolean> begun =
+                CompletableFuture.completedFuture(
+                                RecordPlace.of(record.partition(), record.offset()))
+                        .thenComposeAsync(view.playback()::follow, Platform::runLater);
+        try {
+            if (begun.get()) {
+                awaitPicture();
+            }
+        } catch (ExecutionException e) {
+            Failures.report(e);
+        }
     }
 
     /// Call it when the student acts on the stage. Time then runs until the effect is visible.

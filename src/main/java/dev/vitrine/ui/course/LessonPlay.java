@@ -15,6 +15,7 @@ import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.RecordOffset;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
@@ -69,6 +70,9 @@ public final class LessonPlay implements Audience {
 
     /// Whether the cluster continues while this step waits. Only used on the player's thread.
     private boolean runsOn;
+
+    /// The record whose way the step has still to show; null for none.
+    private @Nullable RecordOffset recordToFollow;
 
     /// Whether this step's explanation has values of the cluster, and time stops after the step.
     /// Only used on the player's thread.
@@ -299,6 +303,7 @@ public final class LessonPlay implements Audience {
         boolean asks = step.question() != null;
         List<String> shown = asks ? List.of() : facts;
         runsOn = step.guidance().running();
+        recordToFollow = step.guidance().followed();
         repeat = step.guidance().repeat();
         introduced.addAll(step.guidance().explains());
         int place = Integer.parseInt(number.substring(number.indexOf('.') + 1));
@@ -463,10 +468,19 @@ public final class LessonPlay implements Audience {
     /// Waits for the picture, so that it shows the result before the text explains it.
     void awaitPicture() {
         try {
-            pacing.awaitPicture();
+            showResult();
         } catch (InterruptedException e) {
             // The next wait of the player ends the lesson.
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void showResult() throws InterruptedException {
+        pacing.awaitPicture();
+        RecordOffset record = recordToFollow;
+        recordToFollow = null;
+        if (record != null) {
+            pacing.follow(record);
         }
     }
 
@@ -565,7 +579,7 @@ public final class LessonPlay implements Audience {
     @Override
     public void awaitContinue() throws InterruptedException {
         if (explanationToCome.isEmpty()) {
-            pacing.awaitPicture();
+            showResult();
         } else {
             // Otherwise the cluster would go on, and the picture would show other values.
             pacing.beginWait(runsOn);

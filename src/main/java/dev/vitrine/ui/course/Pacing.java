@@ -1,5 +1,7 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.lesson.RecordOffset;
+
 /// Lets the cluster's time and the picture keep pace with the student. Called on the player's
 /// thread.
 public interface Pacing {
@@ -15,6 +17,9 @@ public interface Pacing {
 
     /// Lets the picture follow the next record slowly, from its producer to the acknowledgement.
     void followNextRecord();
+
+    /// Plays the way of a record, and returns when the picture shows the present again.
+    default void follow(RecordOffset record) throws InterruptedException {}
 
     /// A pacing that never pauses the cluster, and never waits for the picture.
     Pacing NONE =

@@ -18,11 +18,15 @@ import dev.vitrine.ui.model.InvalidInput;
 import dev.vitrine.ui.offer.Offer.Change;
 import dev.vitrine.ui.offer.Offer.Input;
 
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,11 +36,16 @@ record GroupOffers(Offers offers, GroupView group) {
     /// The initial value of *From a time…* lies this far in the past.
     private static final long BACK_MS = 30_000;
 
+    private static final String PROTOCOL = ConsumerConfig.GROUP_PROTOCOL_CONFIG;
+    private static final String REMOTE_ASSIGNOR = ConsumerConfig.GROUP_REMOTE_ASSIGNOR_CONFIG;
+    private static final String STRATEGY = ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG;
+
     List<Offer> all() {
         long endMax = group.lags().stream().mapToLong(Lag::highWatermark).max().orElse(0);
         long dateMs = Math.max(0, offers.now().atMs() - BACK_MS) / 1_000 * 1_000;
         return List.of(
                 addConsumer(),
+                protocols(),
                 Offer.of(
                         "read",
                         say("Read again"),
@@ -79,6 +88,76 @@ record GroupOffers(Offers offers, GroupView group) {
                         .unless(
                                 !group.members().isEmpty(),
                                 say("It has members. Stop them first.")));
+    }
+
+    /// The offers that restart Vitrine's consumers with another rebalance protocol.
+    private Offer protocols() {
+        List<ConsumerPlan> own = own();
+        return Offer.of(
+                        "protocol",
+                        say("Rebalance protocol"),
+                        List.of(
+                                protocol(
+                                        "eager",
+                                        say("Classic, eager"),
+                                        plan ->
+                                                plan.with(PROTOCOL, "")
+                                                        .with(REMOTE_ASSIGNOR, "")
+                                                        .with(STRATEGY, "")),
+                                protocol(
+                                        "cooperative",
+                                        say("Classic, cooperative"),
+                                        plan ->
+                                                plan.with(PROTOCOL, "")
+                                                        .with(REMOTE_ASSIGNOR, "")
+                                                        .with(
+                                                                STRATEGY,
+                                                                CooperativeStickyAssignor.class
+                                                                        .getName())),
+                                protocol(
+                                        "consumer",
+                                        say("Consumer protocol"),
+                                        GroupOffers::withConsumerProtocol)))
+                .unless(group.isShared(), say("A share group has a protocol of its own."))
+                .unless(
+                        own.stream().anyMatch(ConsumerPlan::isStreams),
+                        say("Kafka Streams has a protocol of its own."))
+                .unless(
+                        own.isEmpty() || !outsiders().isEmpty(),
+                        say(
+                                "The members choose the protocol, and Vitrine can change only its"
+                                        + " own consumers."));
+    }
+
+    private static ConsumerPlan withConsumerProtocol(ConsumerPlan plan) {
+        ConsumerPlan changed = plan;
+        for (String setting : ConsumerPlan.CLASSIC_ONLY) {
+            changed = changed.with(setting, "");
+        }
+        return changed.with(PROTOCOL, "consumer");
+    }
+
+    private Offer protocol(String id, String text, UnaryOperator<ConsumerPlan> change) {
+        List<ConsumerPlan> own = own();
+        List<ConsumerPlan> changed = own.stream().map(change).toList();
+        return Offer.of(
+                        "protocol-" + id,
+                        text,
+                        Change.of(restarting(changed, List.of()), restarting(own, List.of())))
+                .unless(changed.equals(own), say("The group has this protocol."))
+                .noting(
+                        say(
+                                "Vitrine stops these consumers, and then starts them again: %s.",
+                                String.join(", ", own.stream().map(ConsumerPlan::name).toList())));
+    }
+
+    /// The members that are not Vitrine's running consumers.
+    private List<String> outsiders() {
+        List<String> own = own().stream().map(ConsumerPlan::name).toList();
+        return group.members().stream()
+                .map(MemberView::clientId)
+                .filter(name -> !own.contains(name))
+                .toList();
     }
 
     private static Position time(String text) {
@@ -155,11 +234,7 @@ record GroupOffers(Offers offers, GroupView group) {
 
     private Offer reset(String id, String text, Offer.Effect effect) {
         List<String> own = own().stream().map(ConsumerPlan::name).toList();
-        List<String> others =
-                group.members().stream()
-                        .map(MemberView::clientId)
-                        .filter(name -> !own.contains(name))
-                        .toList();
+        List<String> others = outsiders();
         String rule = say("Kafka resets offsets only while the group is empty.");
         Offer offer =
                 Offer.of(id, text, effect)
@@ -222,11 +297,15 @@ record GroupOffers(Offers offers, GroupView group) {
     }
 
     private List<Action> whileEmpty(List<NewOffsets> offsets) {
+        return restarting(own(), offsets);
+    }
+
+    /// Stops consumers, sets offsets, and starts the consumers with these plans.
+    private List<Action> restarting(List<ConsumerPlan> plans, List<NewOffsets> offsets) {
         List<Action> all = new ArrayList<>();
-        List<ConsumerPlan> own = own();
-        own.forEach(plan -> all.add(new Action.StopClient(plan.name())));
+        plans.forEach(plan -> all.add(new Action.StopClient(plan.name())));
         offsets.forEach(each -> all.add(new Action.SetOffsets(each)));
-        own.forEach(
+        plans.forEach(
                 plan -> all.addAll(offers.starting(plan.name(), new Action.StartConsumer(plan))));
         return all;
     }

@@ -8,6 +8,7 @@ import dev.vitrine.model.fault.Route;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.ui.model.NumberInput;
 import dev.vitrine.ui.offer.Offer.Change;
 import dev.vitrine.ui.offer.Offer.Faults;
 import dev.vitrine.ui.offer.Offer.Page;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 
 /// Builds the offers for a partition, and for each of its replicas.
 record PartitionOffers(Snapshot now, PartitionView partition) {
+    /// The initial value of a move's throttle, in bytes a second.
+    private static final int FIRST_THROTTLE = 1_000;
+
     List<Offer> all() {
         List<Offer> all = new ArrayList<>();
         all.add(
@@ -44,7 +48,8 @@ record PartitionOffers(Snapshot now, PartitionView partition) {
         List<Offer> moves =
                 now.nodes().stream()
                         .filter(each -> each.broker() && !partition.replicas().contains(each.id()))
-                        .map(each -> move(node, each.id()))
+                        .flatMap(each ->
+                                Stream.of(move(node, each.id()), throttledMove(node, each.id())))
                         .toList();
         return Stream.concat(
                         Stream.of(
@@ -125,15 +130,43 @@ record PartitionOffers(Snapshot now, PartitionView partition) {
     }
 
     Offer move(int from, int to) {
-        List<Integer> replicas =
-                partition.replicas().stream().map(each -> each == from ? to : each).toList();
-        return Offer.of(
+        return ifMovable(
+                Offer.of(
                         "move-" + to,
                         say("To broker %s", to),
-                        Change.of(
-                                new Action.Reassign(partition.id(), replicas),
-                                restoreAssignment(partition)))
-                .unless(
+                        moving(from, to, Action.Reassign.NO_THROTTLE)),
+                to);
+    }
+
+    private Offer throttledMove(int from, int to) {
+        NumberInput rate = NumberInput.ofCount(1, Integer.MAX_VALUE);
+        Offer.Input input =
+                new Offer.Input(
+                        say("Bytes a second"),
+                        Integer.toString(FIRST_THROTTLE),
+                        text -> moving(from, to, rate.read(text).intValueExact()));
+        return ifMovable(
+                        Offer.of(
+                                "move-throttled-" + to,
+                                say("To broker %s, with a throttle…", to),
+                                input),
+                        to)
+                .noting(
+                        say(
+                                "A throttle works between two fetches. One fetch brings up to"
+                                        + " replica.fetch.max.bytes, which is 1 MB by default."));
+    }
+
+    private Change moving(int from, int to, int throttle) {
+        List<Integer> replicas =
+                partition.replicas().stream().map(each -> each == from ? to : each).toList();
+        return Change.of(
+                new Action.Reassign(partition.id(), replicas, throttle),
+                restoreAssignment(partition));
+    }
+
+    private Offer ifMovable(Offer move, int to) {
+        return move.unless(
                         partition.replicas().contains(to),
                         say("Broker %s already has a replica of %s.", to, partition.id()))
                 .unless(!now.isUp(to), say("Broker %s is down.", to))

@@ -25,7 +25,7 @@ import java.util.List;
 public final class KeysSheet extends VBox {
     private static final double KEYS_WIDTH = 126;
     private static final int LECTURE_COLUMNS = 3;
-    private static final double ROW_GAP = 4;
+    private static final double ROW_GAP = 3;
 
     /// @param keys two spaces separate alternatives
     private record Row(String keys, String onMac, String does) {
@@ -60,9 +60,7 @@ public final class KeysSheet extends VBox {
                     new Row(
                             english("Space"),
                             english("press the button; in a lesson go on; or pause")),
-                    new Row(
-                            "←  →",
-                            english("during a failover or rebalance: previous or next phase")),
+                    new Row("←  →", english("show the previous or next phase")),
                     new Row(english("Page Up  Page Down"), english("the same, with a clicker")),
                     new Row(english("Backspace"), english("in a lesson go one step back")),
                     new Row(".", english("do one step while time is paused")),

@@ -12,6 +12,7 @@ import dev.vitrine.ui.theme.LiveText;
 import javafx.css.PseudoClass;
 import javafx.geometry.Bounds;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
@@ -52,6 +53,9 @@ public final class PhaseRow extends HBox {
     /// Grows below the current phase, until the playback goes on.
     private final Region elapsed = new Region();
 
+    /// The children while the row is shown. A hidden row has none, so none keeps an old size.
+    private final List<Node> parts = new ArrayList<>();
+
     private @Nullable PhaseList shown;
 
     /// @param id the id of the row. The id of each phase's button adds the phase's number
@@ -86,10 +90,10 @@ public final class PhaseRow extends HBox {
         skip.setOnAction(_ -> playback.skip());
         Region gap = new Region();
         setHgrow(gap, Priority.ALWAYS);
-        getChildren().addAll(phases);
+        parts.addAll(phases);
         elapsed.setManaged(false);
         elapsed.getStyleClass().add("v-phase-elapsed");
-        getChildren().addAll(elapsed, missing, gap, slow, pause, next, skip, cause);
+        parts.addAll(List.of(elapsed, missing, gap, slow, pause, next, skip, cause));
         cause.setId(id + "-why");
         LiveText.setText(cause, english("Why?"));
         cause.setOnAction(_ -> why.run());
@@ -123,6 +127,9 @@ public final class PhaseRow extends HBox {
     public void show(@Nullable PhaseList now) {
         PhaseList state = now == null ? null : now.withoutShare();
         if (!Objects.equals(state, shown)) {
+            if ((state == null) != (shown == null)) {
+                getChildren().setAll(state == null ? List.of() : parts);
+            }
             shown = state;
             PanelParts.show(this, state != null);
             arrange();

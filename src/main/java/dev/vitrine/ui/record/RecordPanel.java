@@ -46,6 +46,8 @@ public final class RecordPanel extends VBox {
 
         void onShowInLogs(RecordPlace place);
 
+        void onFollow(RecordPlace place);
+
         void onCopied();
 
         void onClose();
@@ -54,6 +56,7 @@ public final class RecordPanel extends VBox {
     @FXML private Label heading;
     @FXML private Button toSearch;
     @FXML private Button toLogs;
+    @FXML private Button follow;
     @FXML private Button close;
 
     private final RunView run;
@@ -83,6 +86,7 @@ public final class RecordPanel extends VBox {
         Fxml.load("record-panel.fxml", this, Map.of("record", record, "search", search));
         close.setOnAction(event -> listener.onClose());
         toLogs.setOnAction(event -> Optional.ofNullable(place).ifPresent(listener::onShowInLogs));
+        follow.setOnAction(_ -> Optional.ofNullable(place).ifPresent(listener::onFollow));
         toSearch.setOnAction(event -> leaveRecord());
         LiveText.onChange(this, this::showPage);
     }
@@ -192,6 +196,7 @@ public final class RecordPanel extends VBox {
         PanelParts.show(search, !isRecord);
         PanelParts.show(toSearch, isRecord);
         PanelParts.show(toLogs, isRecord);
+        PanelParts.show(follow, isRecord && !run.model().snapshot().isWatched());
     }
 
     /// Updates the record for the shown snapshot. Reads a missing record again if the shown run has

@@ -37,6 +37,10 @@ public final class CurrentSession {
     private final Notifications notifications;
     private final TimeTravel travel;
     private final Undo undo = new Undo();
+
+    /// The number of the user's newest command that can be undone.
+    private long undoable;
+
     private final CommandQueue queue;
 
     private Supplier<Optional<String>> guard = Optional::empty;
@@ -144,8 +148,8 @@ public final class CurrentSession {
     /// slow command.
     public void changeFaults(String name, Consumer<Session> action, Undo.Step back) {
         travel.playback().act();
-        CompletableFuture<Session> done = attempt(Order.PASSES_SLOW, action);
-        undo.push(name, done, back);
+        CompletableFuture<Session> done = attempt(Order.PASSES_SLOW, numbered(++undoable, action));
+        pushUndo(name, done, back);
         showFailure(done);
     }
 
@@ -154,9 +158,21 @@ public final class CurrentSession {
     /// @return as [#attempt(Consumer)]
     public CompletableFuture<Session> attempt(
             String name, Consumer<Session> action, Undo.Step back) {
-        CompletableFuture<Session> done = attempt(action);
-        undo.push(name, done, back);
+        CompletableFuture<Session> done = attempt(numbered(++undoable, action));
+        pushUndo(name, done, back);
         return done;
+    }
+
+    private void pushUndo(String name, CompletableFuture<Session> done, Undo.Step step) {
+        Consumer<Session> back = step.back();
+        undo.push(
+                name,
+                done,
+                back == null ? step : new Undo.Step(step.text(), numbered(-undoable, back)));
+    }
+
+    private static Consumer<Session> numbered(long number, Consumer<Session> work) {
+        return on -> UserRequest.numbered(number, () -> work.accept(on));
     }
 
     /// Runs a command.

@@ -8,6 +8,7 @@ import dev.vitrine.model.projection.snapshot.ChangeEffect;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Move;
 import dev.vitrine.model.projection.snapshot.Episode.Phase;
+import dev.vitrine.model.projection.snapshot.PhaseDetail;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 
@@ -39,6 +40,7 @@ final class EpisodeWitness {
     private final Map<String, Event.GroupChanged> groups = new HashMap<>();
     private final Map<String, Event.PartitionChanged> partitions = new HashMap<>();
     private final Set<String> joined = new HashSet<>();
+    private final ArrowWitness arrows = new ArrowWitness(events);
     private final Set<Episode> checked = new HashSet<>();
 
     /// Call it after the history has taken the events.
@@ -106,6 +108,7 @@ final class EpisodeWitness {
         List<String> all = new ArrayList<>();
         for (Episode episode : now.diagnostics().episodes()) {
             if (checked.add(episode)) {
+                all.addAll(arrows.objections(episode));
                 long before = 0;
                 for (Phase phase : episode.phases()) {
                     if (phase.first().events() < before
@@ -153,14 +156,28 @@ final class EpisodeWitness {
             case CLIENTS_FOLLOW ->
                     phase.actors().stream()
                             .allMatch(client ->
-                                    from(at, event -> turnsTo(event, name(client), phase)));
+                                    from(
+                                            at,
+                                            event ->
+                                                    turnsTo(event, name(client), phase)
+                                                            || (event
+                                                                            instanceof
+                                                                            Event.ResponseSent e
+                                                                    && isOf(
+                                                                            e.clientId(),
+                                                                            name(client))
+                                                                    && (e.api().equals("Metadata")
+                                                                            || e.hasError()))));
             case BROKER_RETURNS ->
                     !(first instanceof Event.NodeEnded)
                             && (first instanceof Event.FaultInjected
                                     || first instanceof Event.MetadataApplied
                                     || first.node() == broker);
             case TRUNCATION -> first instanceof Event.LogTruncated && first.node() == broker;
-            case COPYING -> first instanceof Event.RecordsAppended && first.node() == broker;
+            case COPYING ->
+                    first instanceof Event.ReplicationThrottled
+                            || (first instanceof Event.RecordsAppended
+                                    && phase.actors().contains(new Subject.OfNode(first.node())));
             case IN_SYNC ->
                     phase.moves().stream()
                             .allMatch(move ->
@@ -172,7 +189,12 @@ final class EpisodeWitness {
                                                                             e.topic(),
                                                                             e.partition())
                                                                     .equals(move.partition())
-                                                            && e.isr().contains(broker)));
+                                                            && e.isr()
+                                                                    .contains(
+                                                                            ((Subject.OfNode)
+                                                                                            move
+                                                                                                    .to())
+                                                                                    .node())));
             case MEMBER_JOINS ->
                     first instanceof Event.GroupMemberJoined
                             && first.node() == phase.authority()
@@ -185,7 +207,46 @@ final class EpisodeWitness {
                     first instanceof Event.GroupMemberRejoined && first.node() == phase.authority();
             case TOPIC_CHANGES ->
                     first instanceof Event.GroupTopicChanged e
-                            && phase.actors().contains(new Subject.OfTopic(e.topic()));
+                            ? phase.actors().contains(new Subject.OfTopic(e.topic()))
+                            : first instanceof Event.ConsumerRebalanced given
+                                    && phase.actors()
+                                            .contains(new Subject.OfClient(given.client()));
+            case MEMBERS_LEARN ->
+                    eachActor(
+                            phase,
+                            (event, client) ->
+                                    event instanceof Event.ResponseSent e
+                                            && isOf(e.clientId(), client)
+                                            && e.error().equals("REBALANCE_IN_PROGRESS"));
+            case PLANNING ->
+                    phase.actors().getFirst() instanceof Subject.OfClient(String leader)
+                            ? first instanceof Event.GroupChanged e
+                                    && e.state().equals("CompletingRebalance")
+                                    && e.members().stream()
+                                            .anyMatch(each ->
+                                                    each.memberId().equals(e.leader())
+                                                            && isOf(each.clientId(), leader))
+                            : first instanceof Event.TargetAssignmentComputed;
+            case MOVE_BEGINS ->
+                    phase.moves().stream()
+                            .allMatch(move ->
+                                    from(
+                                            startOfRecord(at),
+                                            event ->
+                                                    event instanceof Event.PartitionChanged e
+                                                            && new TopicPartition(
+                                                                            e.topic(),
+                                                                            e.partition())
+                                                                    .equals(move.partition())
+                                                            && e.addingReplicas()
+                                                                    .contains(
+                                                                            ((Subject.OfNode)
+                                                                                            move
+                                                                                                    .to())
+                                                                                    .node())));
+            case REPLICA_IS_DELETED ->
+                    first instanceof Event.ReplicaDeleted
+                            && phase.actors().contains(new Subject.OfNode(first.node()));
             case MEMBER_LEAVES ->
                     first instanceof Event.ConsumerStopping
                             || (first instanceof Event.GroupMemberLeft e
@@ -217,16 +278,38 @@ final class EpisodeWitness {
                                                             hasMoved(at, move, name(group))));
             case READING ->
                     eachActor(
-                            phase,
-                            (event, client) ->
-                                    event instanceof Event.RequestReceived e
-                                            && e.api().endsWith("Fetch")
-                                            && isOf(e.clientId(), client));
+                                    phase,
+                                    (event, client) ->
+                                            event instanceof Event.RequestReceived e
+                                                    && e.api().endsWith("Fetch")
+                                                    && isOf(e.clientId(), client))
+                            && hasStoodStill(episode, phase);
+            // No snapshot has the way of a record.
+            default -> false;
         };
     }
 
+    /// The partitions that stood still are those that a member has lost, and another one now
+    /// fetches.
+    private boolean hasStoodStill(Episode episode, Phase reading) {
+        if (!(reading.detail() instanceof PhaseDetail.Standstill(int count, long ms))) {
+            return true;
+        }
+        Set<TopicPartition> lost =
+                episode.phases().stream()
+                        .flatMap(each -> each.moves().stream())
+                        .filter(each -> each.to() == null)
+                        .map(Move::partition)
+                        .collect(Collectors.toSet());
+        return count
+                        <= reading.moves().stream()
+                                .filter(each -> lost.contains(each.partition()))
+                                .count()
+                && ms <= reading.last().atMs() - episode.beganAtMs();
+    }
+
     /// A snapshot numbers clients that have the same id.
-    private static boolean isOf(String clientId, String name) {
+    static boolean isOf(String clientId, String name) {
         return name.equals(clientId) || name.startsWith(clientId + " #");
     }
 
@@ -323,6 +406,7 @@ final class EpisodeWitness {
                     e.step() == Event.RebalanceStep.REVOKED
                             && e.client().equals(name(move.from()))
                             && RawHistory.ids(e.partitions()).contains(id);
+            case Event.MemberReconciled e -> RawHistory.ids(e.pendingRevocation()).contains(id);
             case Event.GroupChanged e ->
                     e.members().stream()
                             .anyMatch(each ->

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
+import dev.vitrine.model.projection.snapshot.Arrow;
 import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.PhaseDetail;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.playback.Frame;
@@ -34,14 +36,14 @@ final class DecisionLabelsTest {
     private final List<Episode.Move> moves = new ArrayList<>();
 
     @ParameterizedTest
-    @CsvSource({"9, 200, 1, 23", "9, 200, 0.3, 23", "3, 6, 0.3, 2"})
-    void newLeadersShareOneLabel(int brokers, int partitions, double sent, int moved) {
+    @CsvSource({"9, 200, 1", "9, 200, 0.3", "3, 6, 0.3"})
+    void newLeadersShareOneLabel(int brokers, int partitions, double sent) {
         failOver(brokers, partitions);
 
         assertThat(drawDecision(sent).elements())
-                .filteredOn(each -> each.id().startsWith("episode-decision"))
+                .filteredOn(each -> each.id().matches("episode-(decision|message)"))
                 .extracting(DrawnElement::text)
-                .containsExactly(moved + " partitions get new leaders");
+                .containsExactly("the new leaders");
     }
 
     private void failOver(int brokers, int partitions) {
@@ -63,9 +65,30 @@ final class DecisionLabelsTest {
                     new Episode.Move(
                             new Subject.OfPartition("big", i),
                             new Subject.OfNode(DEAD),
-                            new Subject.OfNode(next),
-                            false));
+                            new Subject.OfNode(next)));
         }
+    }
+
+    private List<Arrow> arrows(Episode.Mark at) {
+        Arrow.Content content =
+                moves.stream()
+                        .map(each ->
+                                Arrow.Content.of(
+                                        each.subject(), ((Subject.OfNode) each.to()).node()))
+                        .reduce(Arrow.Content::and)
+                        .orElseThrow();
+        return script.snapshot().nodes().stream()
+                .filter(each -> each.id() > DEAD)
+                .map(each ->
+                        new Arrow(
+                                Arrow.Kind.DECISION,
+                                "Fetch",
+                                new Subject.OfNode(1),
+                                new Subject.OfNode(each.id()),
+                                at,
+                                1,
+                                content))
+                .toList();
     }
 
     private Drawing drawDecision(double sent) {
@@ -79,7 +102,9 @@ final class DecisionLabelsTest {
                         List.of(new Subject.OfNode(1)),
                         moves,
                         Reason.NONE,
-                        false);
+                        false,
+                        arrows(now),
+                        PhaseDetail.NONE);
         Episode episode =
                 new Episode(
                         0,
@@ -88,7 +113,8 @@ final class DecisionLabelsTest {
                         List.of(decision),
                         List.of(),
                         null,
-                        0);
+                        0,
+                        false);
         StageLayout stage = new StageLayout();
         var _ =
                 stage.show(

@@ -14,7 +14,10 @@ import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.playback.Moment;
 import dev.vitrine.picture.playback.PhaseList;
 import dev.vitrine.picture.playback.Sentence;
+import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawingSource;
+import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.export.DatedStage;
 
@@ -85,8 +88,27 @@ public final class Exhibits {
         return List.copyOf(all);
     }
 
-    /// The stage of a film, with the sentence and the row of the failover's last phase.
-    private static DatedStage filmStage(Exhibit of) {
+    /// The stage of a film, with the sentence and the row of the failover's last phase. A frame has
+    /// its sentence in one language, so the stage gets a new frame for each drawing.
+    private record FilmStage(DatedStage stage, Exhibit of) implements DrawingSource {
+        @Override
+        public String id() {
+            return stage.id();
+        }
+
+        @Override
+        public String describe(Snapshot snapshot) {
+            return stage.describe(snapshot);
+        }
+
+        @Override
+        public Drawing draw(DrawingInput input, TextMeasure measure) {
+            showFrame(stage, of);
+            return stage.draw(input, measure);
+        }
+    }
+
+    private static void showFrame(DatedStage stage, Exhibit of) {
         Snapshot now = of.snapshot();
         Episode failover =
                 now.diagnostics().episodes().stream()
@@ -94,7 +116,6 @@ public final class Exhibits {
                         .findFirst()
                         .orElseThrow();
         PhaseText text = PhaseText.of(failover, failover.phases().getLast(), now);
-        DatedStage stage = new DatedStage(ClusterScript.START_MS, null);
         stage.show(
                 new Frame(
                         DrawingInput.NO_PULSE,
@@ -110,12 +131,11 @@ public final class Exhibits {
                                 Texts.say(text.more())),
                         0,
                         null));
-        return stage;
     }
 
     private static Exhibit film(Exhibit of) {
         return new Exhibit(
-                () -> filmStage(of),
+                () -> new FilmStage(new DatedStage(ClusterScript.START_MS, null), of),
                 of.name(),
                 of.text() + ", in a film",
                 of.snapshot(),

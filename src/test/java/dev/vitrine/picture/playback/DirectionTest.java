@@ -181,7 +181,8 @@ final class DirectionTest {
                                     LEADERS,
                                     new Direction(screen, true, null, Pace.USUAL, names, 1, null)))
                     .as("%s", screen)
-                    .anyMatch(it -> it.startsWith("kiosk, Küche and Laden learn who leads now"));
+                    .anyMatch(it ->
+                            it.startsWith("Küche and Laden ask brokers 1 and 2 who leads now"));
         }
     }
 

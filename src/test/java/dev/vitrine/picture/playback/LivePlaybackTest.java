@@ -47,16 +47,16 @@ final class LivePlaybackTest {
 
     @Test
     void theFirstFailoverHasASentenceForEachPhaseAndThenThePictureCatchesUp() {
-        List<Frame> frames = viewer.watch(45_000);
+        List<Frame> frames = viewer.watch(50_000);
 
         assertThat(sequence(frames, frame -> frame.sentence().text()))
                 .containsExactly(
                         "cook2 joined the group kitchen, so its partitions were shared out.",
                         "Broker 2 is dead, so nobody can write or read orders-1.",
-                        "Broker 3 is elected as the new controller.",
+                        "Broker 3 asks for votes, gets a majority, and is the new controller.",
                         "The controller waits for a heartbeat from broker 2.",
                         "The controller makes broker 3 the leader of orders-1.",
-                        "cook1 and shop learn who leads now, and turn to the new leader.",
+                        "cook1 and shop ask brokers 1 and 3 who leads now.",
                         "Only 2 of 3 replicas of orders are in sync, because broker 2 is down.",
                         "Broker 2 is back, and starts as a follower.",
                         "Broker 2 copies the records that it has missed.",
@@ -75,7 +75,7 @@ final class LivePlaybackTest {
         assertThat(viewer.frame().sentence().more()).startsWith("It was also the controller");
 
         assertThat(FAILOVER.stream().skip(1).map(viewer::untilPhase).toList())
-                .containsExactly(4_800L, 4_150L, 5_250L, 4_450L);
+                .containsExactly(4_800L, 5_450L, 6_000L, 5_400L);
         assertThat(viewer.frame().phases().share()).isZero();
         assertThat(viewer.watch(2_000).getLast().phases().share()).isBetween(0.3, 0.4);
     }
@@ -95,7 +95,7 @@ final class LivePlaybackTest {
         viewer.untilPhase(Step.NO_HEARTBEAT);
         long fromMs = viewer.frame().nowMs();
 
-        assertThat(viewer.watch(2_600).getLast().nowMs() - fromMs).isCloseTo(545L, within(30L));
+        assertThat(viewer.watch(2_600).getLast().nowMs() - fromMs).isCloseTo(479L, within(30L));
     }
 
     @Test

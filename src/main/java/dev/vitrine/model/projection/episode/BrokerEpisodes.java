@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Assigns the events and changes of brokers to episodes: failovers, returns and elections.
+/// Assigns the events and changes of brokers to episodes: failovers, returns, elections and moves.
 final class BrokerEpisodes implements Copyable {
 
     /// One click can make several cuts. They are evaluated together after this delay.
@@ -31,6 +31,10 @@ final class BrokerEpisodes implements Copyable {
     private final Failovers failovers;
     private final Returns returns;
     private final Elections elections;
+    private final Moves moves;
+    private final DecisionSpread spread;
+    private final ClientSwitches switches;
+    private final Votes votes = new Votes();
 
     /// The nodes that have ended. The next field has those that are cut off.
     private final Set<Integer> down = new TreeSet<>();
@@ -54,16 +58,24 @@ final class BrokerEpisodes implements Copyable {
         this.cluster = cluster;
         failovers = new Failovers(log, cluster);
         returns = new Returns(log, cluster);
-        elections = new Elections(log, cluster);
+        moves = new Moves(log, cluster);
+        spread = new DecisionSpread(log, cluster);
+        switches = new ClientSwitches(log, cluster, spread);
+        elections = new Elections(log, cluster, spread, switches);
     }
 
     /// @param changes the changes that the event has added
     void apply(Event event, List<ClusterChange> changes) {
-        if (fault != null && log.nowMs() - fault.atMs() >= CUTS_MS) {
+        // A broker that changes its log has been reconnected.
+        boolean isReconnected =
+                (event instanceof Event.LogTruncated || event instanceof Event.ReplicaRoleTaken)
+                        && cutOff.contains(event.node());
+        if (fault != null && (isReconnected || log.nowMs() - fault.atMs() >= CUTS_MS)) {
             judgeCuts(fault);
             fault = null;
         }
-        elections.timePassed();
+        switches.apply(event);
+        spread.before(event);
         switch (event) {
             case Event.NodeStopping e -> fail(e.node(), Step.BROKER_STOPS, log.now());
             case Event.NodeEnded e -> {
@@ -77,24 +89,41 @@ final class BrokerEpisodes implements Copyable {
             case Event.NodePaused e when e.paused() ->
                     fail(e.node(), Step.BROKER_PAUSES, log.now());
             case Event.NodePaused e -> recover(e.node(), log.now());
-            case Event.NodeStarted e when down.remove(e.node()) && e.broker() ->
-                    returns.begin(e.node(), log.now());
+            case Event.NodeStarted e when down.remove(e.node()) && e.broker() -> {
+                failovers.markBack(e.node());
+                returns.begin(e.node(), log.now());
+            }
             case Event.FaultInjected _ -> fault = log.now();
             case Event.PartitionChanged _, Event.BrokerFencingChanged _ ->
                     applying.putIfAbsent(event.node(), log.now());
             case Event.MetadataApplied e -> log.setStart(applying.remove(e.node()));
-            case Event.ControllerActivated e -> failovers.controllerActivated(e.node());
-            case Event.RequestReceived e -> elections.requested(e);
-            case Event.ClientBelieved e -> elections.believed(e);
-            case Event.RecordsAppended e ->
-                    returns.changeLog(Step.COPYING, e.node(), e.topic(), e.partition());
-            case Event.LogTruncated e when e.toOffset() < e.oldEndOffset() ->
-                    returns.changeLog(Step.TRUNCATION, e.node(), e.topic(), e.partition());
+            case Event.VoteCast e -> votes.cast(e, cluster.exchanges());
+            case Event.ControllerActivated e ->
+                    failovers
+                            .controllerActivated(e.node(), returns::of)
+                            .forEach(episode -> votes.addTo(episode, e));
+
+            case Event.RecordsAppended e -> {
+                returns.appended(e);
+                moves.appended(e);
+            }
+            case Event.LogTruncated e when e.toOffset() < e.oldEndOffset() -> returns.truncated(e);
+            case Event.ReplicationThrottled e -> moves.throttled(e);
+            case Event.ReplicaDeleted e -> moves.deleted(e);
             default -> {}
         }
         changes.forEach(this::take);
+        spread.after(event);
         failovers.timePassed();
         controller = cluster.controller();
+    }
+
+    /// Takes a request or an answer, after its event.
+    void take(Exchange exchange) {
+        spread.take(exchange);
+        failovers.take(exchange);
+        returns.take(exchange);
+        switches.take(exchange);
     }
 
     private void fail(int node, Step step, Episode.Mark at) {
@@ -133,15 +162,17 @@ final class BrokerEpisodes implements Copyable {
     private void take(ClusterChange change) {
         if (change.effect() instanceof ChangeEffect.PartitionMoved moved) {
             returns.changed(change, moved.before(), moved.now());
-            EpisodeDraft episode = episodeOf(moved);
+            EpisodeDraft ofMove = moves.changed(moved.before(), moved.now());
+            EpisodeDraft episode =
+                    ofMove == null
+                            ? episodeOf(moved)
+                            : moved.before().leader() == moved.now().leader() ? null : ofMove;
             if (episode != null) {
                 elections.changed(episode, change, moved);
             }
         } else if (change.effect() instanceof ChangeEffect.BrokerFenced(int broker, Reason _)
                 && !isBack(broker)) {
-            EpisodeDraft episode = failovers.decide(broker);
-            elections.decide(episode);
-            elections.settle(episode);
+            elections.fenced(decide(broker), broker);
         } else if (change.about() instanceof Subject.OfNode(int node)
                 && cluster.causes().newest(new ChangeKey.BrokerUnfenced(node)) == change.seq()) {
             unfenced(node);
@@ -172,6 +203,7 @@ final class BrokerEpisodes implements Copyable {
     private void topicDeleted(String topic) {
         returns.topicDeleted(topic);
         elections.topicDeleted(topic);
+        moves.topicDeleted(topic);
         polled.keySet().removeIf(id -> id.topic().equals(topic));
     }
 
@@ -193,7 +225,7 @@ final class BrokerEpisodes implements Copyable {
             case Reason.BrokerStopping(int broker) -> failed(broker);
             case Reason.BrokerRemoved(int broker) -> failed(broker);
             case Reason.BrokerRestarted(int broker, boolean _) when failovers.isOpen(broker) ->
-                    failovers.decide(broker);
+                    decide(broker);
             case Reason.BrokerUnfenced(int broker)
                     when hasOtherLeader && returns.of(broker) != null ->
                     returns.of(broker);
@@ -210,7 +242,19 @@ final class BrokerEpisodes implements Copyable {
         if (!failovers.isOpen(broker)) {
             returns.end(broker);
         }
-        return failovers.decide(broker);
+        return decide(broker);
+    }
+
+    /// The episode of the controller's decision on a failed broker. If the broker is back already,
+    /// the decision is a phase of its return.
+    private EpisodeDraft decide(int broker) {
+        EpisodeDraft back = failovers.isOpen(broker) ? returns.of(broker) : null;
+        EpisodeDraft failover = failovers.decide(broker);
+        if (back == null) {
+            return failover;
+        }
+        failover.awaitNothing();
+        return back;
     }
 
     /// Applies an event of a watched cluster, in place of [#apply]. The differences between two

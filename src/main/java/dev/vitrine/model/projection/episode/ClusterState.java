@@ -4,6 +4,7 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.model.projection.cause.CausesFold;
 import dev.vitrine.model.projection.fold.ClientMetadataFold;
+import dev.vitrine.model.projection.fold.ClientsFold;
 import dev.vitrine.model.projection.fold.GroupsFold;
 import dev.vitrine.model.projection.fold.NodesFold;
 import dev.vitrine.model.projection.fold.TopicsFold;
@@ -25,8 +26,10 @@ record ClusterState(
         NodesFold nodes,
         TopicsFold topics,
         GroupsFold groups,
+        ClientsFold clients,
         ClientMetadataFold metadata,
-        CausesFold causes)
+        CausesFold causes,
+        Exchanges exchanges)
         implements Copyable {
 
     /// The id of the active controller; -1 for none.
@@ -107,5 +110,16 @@ record ClusterState(
                 .filter(lag -> lag.committed() >= 0)
                 .map(Snapshot.Lag::id)
                 .collect(Collectors.toSet());
+    }
+
+    /// Whether a client is a member of a group, and does not own a partition.
+    boolean readsOnlyOthers(String client, TopicPartition id) {
+        List<Snapshot.MemberView> members =
+                groups.view().stream()
+                        .flatMap(each -> each.members().stream())
+                        .filter(each -> each.clientId().equals(client))
+                        .toList();
+        return !members.isEmpty()
+                && members.stream().noneMatch(each -> each.assignment().contains(id));
     }
 }

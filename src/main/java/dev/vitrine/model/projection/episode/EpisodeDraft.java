@@ -2,18 +2,21 @@ package dev.vitrine.model.projection.episode;
 
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Arrow;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Move;
 import dev.vitrine.model.projection.snapshot.Episode.Phase;
 import dev.vitrine.model.projection.snapshot.Episode.Step;
+import dev.vitrine.model.projection.snapshot.PhaseDetail;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,6 +39,7 @@ final class EpisodeDraft implements Copyable {
     private final List<Long> changes = new ArrayList<>();
     private @Nullable Step awaited;
     private long dueMs;
+    private boolean isSampled;
 
     /// The mutable builder of a [Phase] that can still get actors and moves.
     final class PhaseDraft implements Copyable {
@@ -48,6 +52,8 @@ final class EpisodeDraft implements Copyable {
         private Episode.Mark last;
         private Reason why = Reason.NONE;
         private boolean isPartial;
+        private PhaseDetail detail = PhaseDetail.NONE;
+        private final Map<List<Object>, ArrowDraft> arrows = new LinkedHashMap<>();
 
         private PhaseDraft(Step step, Episode.Mark first, int authority) {
             this.step = step;
@@ -66,13 +72,22 @@ final class EpisodeDraft implements Copyable {
             return this;
         }
 
+        PhaseDraft with(PhaseDetail next) {
+            detail = next;
+            return this;
+        }
+
+        void markPartial() {
+            isPartial = true;
+        }
+
         /// @param due the clients that have to take this step, if they have not done so
         void expect(Stream<Subject> due) {
             isPartial = !due.allMatch(actors::contains);
         }
 
         void move(TopicPartition id, @Nullable Subject from, @Nullable Subject to) {
-            move(new Move(subjectOf(id), from, to, false), subjects.getFirst());
+            move(new Move(Subject.of(id), from, to), subjects.getFirst());
         }
 
         /// Adds a move. A subject that moves twice in one phase keeps its first origin.
@@ -82,7 +97,7 @@ final class EpisodeDraft implements Copyable {
             moves.merge(
                     List.of(move.subject(), scope),
                     move,
-                    (old, now) -> new Move(old.subject(), old.from(), now.to(), now.isUnclean()));
+                    (old, now) -> new Move(old.subject(), old.from(), now.to(), now.election()));
         }
 
         private Phase phase() {
@@ -94,7 +109,30 @@ final class EpisodeDraft implements Copyable {
                     List.copyOf(actors),
                     List.copyOf(moves.values()),
                     why,
-                    isPartial);
+                    isPartial,
+                    isSampled
+                            ? List.of()
+                            : arrows.values().stream()
+                                    .map(ArrowDraft::arrow)
+                                    .sorted(Comparator.comparingLong(each -> each.first().events()))
+                                    .toList(),
+                    detail);
+        }
+    }
+
+    /// @param lastEvent the event of the newest message that the arrow counts
+    private record ArrowDraft(Arrow arrow, long lastEvent) {
+        ArrowDraft and(ArrowDraft next) {
+            return new ArrowDraft(
+                    new Arrow(
+                            arrow.kind(),
+                            arrow.api(),
+                            arrow.from(),
+                            arrow.to(),
+                            arrow.first(),
+                            arrow.count() + (next.lastEvent > lastEvent ? 1 : 0),
+                            arrow.content().and(next.arrow.content())),
+                    Math.max(lastEvent, next.lastEvent));
         }
     }
 
@@ -103,10 +141,6 @@ final class EpisodeDraft implements Copyable {
         this.id = id;
         this.kind = kind;
         subjects.add(subject);
-    }
-
-    static Subject subjectOf(TopicPartition id) {
-        return new Subject.OfPartition(id.topic(), id.partition());
     }
 
     void addSubject(Subject subject) {
@@ -127,6 +161,37 @@ final class EpisodeDraft implements Copyable {
             }
         }
         return add(step, log.start(), authority);
+    }
+
+    /// Continues the newest phase if it has this step, and otherwise begins a phase.
+    PhaseDraft enter(Step step, int authority) {
+        return isAt(step) ? reach(step, authority) : add(step, log.now(), authority);
+    }
+
+    /// Adds a message to the newest phase, so that the arrows of all phases are in their order.
+    /// Only a decision stays with its phase: the brokers fetch it side by side, while the first
+    /// ones act on it.
+    void addArrow(Arrow arrow) {
+        if (phases.isEmpty() || isFull()) {
+            return;
+        }
+        Map<List<Object>, ArrowDraft> arrows =
+                phases.reversed().stream()
+                        .filter(each ->
+                                arrow.kind() != Arrow.Kind.DECISION || each.step == Step.DECISION)
+                        .findFirst()
+                        .orElse(phases.getLast())
+                        .arrows;
+        List<Object> key = List.of(arrow.kind(), arrow.from(), arrow.to());
+        if (arrows.size() < Episode.ARROWS_MAX || arrows.containsKey(key)) {
+            arrows.merge(key, new ArrowDraft(arrow, arrow.first().events()), ArrowDraft::and);
+            log.changed(id, this);
+        }
+    }
+
+    /// Notes that some of the episode's requests are not known.
+    void markSampled() {
+        isSampled = true;
     }
 
     /// Begins a phase, also if its step has occurred before. Beyond [Episode#PHASES_MAX] the phase
@@ -204,6 +269,7 @@ final class EpisodeDraft implements Copyable {
                                 phases.stream().map(PhaseDraft::phase).toList(),
                                 List.copyOf(changes),
                                 awaited,
-                                dueMs));
+                                dueMs,
+                                isSampled));
     }
 }

@@ -14,6 +14,9 @@ import java.util.TreeMap;
 /// Keeps the newest episodes, and the number and time of the event that is being applied.
 final class EpisodeLog implements Copyable {
 
+    /// An episode counts as sampled if it changes within this time after a gap in the events.
+    private static final long AFTER_GAP_MS = 1_000;
+
     private final NavigableMap<Long, Episode> episodes = new TreeMap<>();
 
     /// The drafts that have changed since they were last copied to [#episodes].
@@ -24,6 +27,7 @@ final class EpisodeLog implements Copyable {
     private long nextId;
     private long events;
     private long atMs;
+    private long sampledUntilMs = Long.MIN_VALUE;
     private Episode.@Nullable Mark start;
 
     void moveTo(long eventsSoFar, long nowMs) {
@@ -59,7 +63,15 @@ final class EpisodeLog implements Copyable {
         return new EpisodeDraft(this, nextId++, kind, subject);
     }
 
+    /// Notes that requests before the present event were left out.
+    void markGap() {
+        sampledUntilMs = atMs + AFTER_GAP_MS;
+    }
+
     void changed(long id, EpisodeDraft draft) {
+        if (atMs <= sampledUntilMs) {
+            draft.markSampled();
+        }
         changed.put(id, draft);
         isOutdated = true;
     }

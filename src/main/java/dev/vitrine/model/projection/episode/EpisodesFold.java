@@ -18,10 +18,12 @@ import java.util.List;
 
 /// Groups the changes of a run into [Episode]s. A change belongs to the episode of the broker or
 /// the group that its reason names, as in the chains of *Why?*. Other events give an episode the
-/// phases that change no metadata, such as a client that turns to the new leader.
+/// phases that change no metadata, such as a client that turns to the new leader. Each phase gets
+/// the recorded requests and answers that have brought it about.
 public final class EpisodesFold implements Copyable {
 
     private final EpisodeLog log = new EpisodeLog();
+    private final Exchanges exchanges = new Exchanges();
     private final CausesFold causes;
     private final BrokerEpisodes brokers;
     private final GroupEpisodes rebalances;
@@ -37,9 +39,10 @@ public final class EpisodesFold implements Copyable {
             ClientMetadataFold metadata,
             CausesFold causes) {
         this.causes = causes;
-        ClusterState cluster = new ClusterState(nodes, topics, groups, metadata, causes);
+        ClusterState cluster =
+                new ClusterState(nodes, topics, groups, clients, metadata, causes, exchanges);
         brokers = new BrokerEpisodes(log, cluster);
-        rebalances = new GroupEpisodes(log, cluster, clients);
+        rebalances = new GroupEpisodes(log, cluster);
     }
 
     /// Call after the other folds have applied the event.
@@ -53,12 +56,23 @@ public final class EpisodesFold implements Copyable {
             nextChange = changes.getLast().seq() + 1;
         }
         if (observation == null) {
+            Exchange exchange = exchanges.apply(event, log.now());
             brokers.apply(event, changes);
             rebalances.apply(event, changes);
+            if (exchange != null) {
+                brokers.take(exchange);
+                rebalances.take(exchange);
+            }
         } else {
             brokers.observed(event, changes);
             rebalances.observed(event, changes, observation.poll().continues());
         }
+    }
+
+    /// Notes that requests are missing around the newest event.
+    public void markGap() {
+        exchanges.forget();
+        log.markGap();
     }
 
     /// Oldest first.

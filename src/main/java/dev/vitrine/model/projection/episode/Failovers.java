@@ -3,15 +3,26 @@ package dev.vitrine.model.projection.episode;
 import static java.util.Objects.requireNonNull;
 
 import dev.vitrine.engine.event.Reason;
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.episode.EpisodeDraft.PhaseDraft;
+import dev.vitrine.model.projection.snapshot.Arrow;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Move;
 import dev.vitrine.model.projection.snapshot.Episode.Step;
+import dev.vitrine.model.projection.snapshot.PhaseDetail;
+import dev.vitrine.model.projection.snapshot.RequestApi;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 
 /// Builds the episodes of brokers that die, stop, pause or are cut off, up to the controller's
 /// decision.
@@ -35,6 +46,9 @@ final class Failovers implements Copyable {
         boolean isSilent;
 
         boolean isDecided;
+
+        /// Whether the broker has begun to stop, and its next heartbeat says so.
+        boolean isAboutToAsk;
 
         /// When the broker fell silent, or a new controller began its session again.
         long silentSinceMs;
@@ -67,15 +81,61 @@ final class Failovers implements Copyable {
                     .filter(each -> each.coordinator() == broker && !each.members().isEmpty())
                     .map(each -> new Subject.OfGroup(each.name()))
                     .forEach(group ->
-                            phase.move(
-                                    new Move(group, new Subject.OfNode(broker), null, false),
-                                    group));
+                            phase.move(new Move(group, new Subject.OfNode(broker), null), group));
+            phase.with(leaderless(broker));
+            failover.isAboutToAsk = step == Step.BROKER_STOPS;
+            if (step == Step.BROKER_DIES) {
+                addFailedRequests(failover.episode);
+            }
         }
         if (step != Step.BROKER_IS_SILENT && step != Step.BROKER_STOPS && !failover.isSilent) {
             failover.isSilent = true;
             failover.silentSinceMs = at.atMs();
         }
         open.forEach(this::awaitDecision);
+    }
+
+    private PhaseDetail leaderless(int broker) {
+        List<TopicPartition> ids =
+                cluster.partitions()
+                        .filter(each -> each.leader() != broker && !cluster.works(each.leader()))
+                        .map(Snapshot.PartitionView::id)
+                        .toList();
+        return ids.isEmpty() ? PhaseDetail.NONE : new PhaseDetail.Leaderless(ids);
+    }
+
+    /// Adds the writes and fetches that the dead broker will never answer.
+    private void addFailedRequests(EpisodeDraft episode) {
+        for (Exchange each : cluster.exchanges().failed()) {
+            if (each.isMetadataFetch()) {
+                each.addTo(episode, Arrow.Kind.FAILED_METADATA_FETCH, Arrow.Content.NONE);
+            } else if (each.isOfClient()
+                    && (each.api == RequestApi.PRODUCE || each.api.fetches())) {
+                each.addTo(
+                        episode,
+                        each.api.fetches() ? Arrow.Kind.FAILED_FETCH : Arrow.Kind.FAILED_WRITE,
+                        Arrow.Content.NONE);
+            }
+        }
+    }
+
+    /// Adds a broker's heartbeat to the failovers in which it matters.
+    void take(Exchange exchange) {
+        if (exchange.api != RequestApi.BROKER_HEARTBEAT
+                || exchange.answer() != null
+                || exchange.request.node() != cluster.controller()) {
+            return;
+        }
+        open.forEach((broker, failover) -> {
+            if (broker == exchange.request.fromNode()) {
+                if (failover.isAboutToAsk && failover.episode.isAt(Step.BROKER_STOPS)) {
+                    exchange.addTo(failover.episode, Arrow.Kind.WANTS_TO_STOP, Arrow.Content.NONE);
+                }
+                failover.isAboutToAsk = false;
+            } else if (!failover.isDecided && failover.episode.isAt(Step.NO_HEARTBEAT)) {
+                exchange.addTo(failover.episode, Arrow.Kind.HEARTBEAT, Arrow.Content.NONE);
+            }
+        });
     }
 
     private Failover begin(int broker, boolean wasController) {
@@ -106,18 +166,30 @@ final class Failovers implements Copyable {
         return controller != broker && cluster.works(controller) && !cluster.lacksMajority();
     }
 
-    void controllerActivated(int node) {
+    /// @param returns the episode of a broker's return, which continues the broker's failover; null
+    ///   if it is not back
+    /// @return the episodes that have got a phase for the new controller
+    List<EpisodeDraft> controllerActivated(int node, IntFunction<@Nullable EpisodeDraft> returns) {
+        List<EpisodeDraft> told = new ArrayList<>();
         open.forEach((broker, failover) -> {
             boolean isItsSuccessor =
                     failover.wasController && !failover.episode.has(Step.NEW_CONTROLLER);
-            if (node != broker && (!failover.isDecided || isItsSuccessor)) {
-                failover.episode
+            EpisodeDraft back = returns.apply(broker);
+            if ((node != broker || back != null) && (!failover.isDecided || isItsSuccessor)) {
+                told.add(back == null ? failover.episode : back);
+                told.getLast()
                         .add(Step.NEW_CONTROLLER, log.now(), node)
                         .by(new Subject.OfNode(node));
                 failover.silentSinceMs = log.nowMs();
                 awaitDecision(broker, failover);
             }
         });
+        return told;
+    }
+
+    /// Notes that a failed broker runs again, so that its failover waits for no heartbeat.
+    void markBack(int broker) {
+        Optional.ofNullable(open.get(broker)).ifPresent(it -> it.isSilent = false);
     }
 
     /// Adds the phase of missing heartbeats where it is due. No event reports a missing heartbeat,

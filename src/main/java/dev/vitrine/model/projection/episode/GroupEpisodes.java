@@ -2,11 +2,9 @@ package dev.vitrine.model.projection.episode;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
-import dev.vitrine.model.projection.fold.ClientsFold;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Copyable;
-import dev.vitrine.model.projection.snapshot.Episode.Step;
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -25,7 +23,7 @@ final class GroupEpisodes implements Copyable {
     private final EpisodeLog log;
 
     private final ClusterState cluster;
-    private final ClientsFold clients;
+
     private final Map<String, GroupRebalances> groups = new TreeMap<>();
 
     /// The groups that may have an open episode.
@@ -37,11 +35,9 @@ final class GroupEpisodes implements Copyable {
 
     private @Nullable EpisodeDraft ofTopicChange;
 
-    GroupEpisodes(EpisodeLog log, ClusterState cluster, ClientsFold clients) {
+    GroupEpisodes(EpisodeLog log, ClusterState cluster) {
         this.cluster = cluster;
         this.log = log;
-
-        this.clients = clients;
     }
 
     /// Finds or creates a group's state, and marks it as active. Empty for a group beyond
@@ -50,7 +46,8 @@ final class GroupEpisodes implements Copyable {
         if (groups.size() >= SnapshotLimits.GROUPS_MAX && !groups.containsKey(name)) {
             return Optional.empty();
         }
-        GroupRebalances group = groups.computeIfAbsent(name, _ -> new GroupRebalances(log, name));
+        GroupRebalances group =
+                groups.computeIfAbsent(name, _ -> new GroupRebalances(log, cluster, name));
         active.put(name, group);
         return Optional.of(group);
     }
@@ -68,13 +65,28 @@ final class GroupEpisodes implements Copyable {
             case Event.ConsumerStopping e -> notifyAllGroups(it -> it.stopping(e.client()));
             case Event.ClientStopped e when !isReplaced(e) ->
                     notifyAllGroups(it -> it.stopped(e.client()));
-            case Event.RequestReceived e when !active.isEmpty() && isFetch(e) ->
-                    active.forEach(
-                            (name, it) -> it.fetched(e.clientId(), () -> cluster.committed(name)));
+            case Event.TargetAssignmentComputed e ->
+                    group(e.group()).ifPresent(it -> it.planned(e));
+            case Event.MemberReconciled e -> group(e.group()).ifPresent(it -> it.reconciled(e));
             case Event.GroupDeleted e -> deleted(e.group());
             default -> {}
         }
         changes.forEach(change -> take(change, event.node()));
+    }
+
+    /// Takes a request or an answer, after its event.
+    void take(Exchange exchange) {
+        if (!exchange.isOfClient()) {
+            return;
+        }
+        if (exchange.api == RequestApi.METADATA) {
+            groups.values().forEach(each -> each.take(exchange));
+        } else if (exchange.api.fetches()) {
+            active.values().forEach(each -> each.take(exchange));
+        } else {
+            Optional.ofNullable(groups.get(exchange.request.group()))
+                    .ifPresent(it -> it.take(exchange));
+        }
     }
 
     /// Applies an event of a watched cluster, in place of [#apply]. Only the assignments of two
@@ -99,7 +111,7 @@ final class GroupEpisodes implements Copyable {
     }
 
     private void changed(Event.GroupChanged event, boolean isNews) {
-        group(event.group()).ifPresent(it -> it.changed(event, clients::isOfApp, isNews));
+        group(event.group()).ifPresent(it -> it.changed(event, isNews));
     }
 
     private static void rebalanced(GroupRebalances group, Event.ConsumerRebalanced event) {
@@ -120,12 +132,6 @@ final class GroupEpisodes implements Copyable {
     private void notifyAllGroups(Consumer<GroupRebalances> news) {
         groups.values().forEach(news);
         active.putAll(groups);
-    }
-
-    private static boolean isFetch(Event.RequestReceived request) {
-        RequestApi api = RequestApi.of(request.api());
-        return request.fromNode() == Event.OUTSIDE
-                && (api == RequestApi.FETCH || api == RequestApi.SHARE_FETCH);
     }
 
     private void deleted(String name) {
@@ -160,7 +166,7 @@ final class GroupEpisodes implements Copyable {
         if (cause >= 0 && cause == topicChange && ofTopicChange != null) {
             group.share(ofTopicChange);
         } else {
-            group.cause(Step.TOPIC_CHANGES, coordinator).by(new Subject.OfTopic(topic));
+            group.topicChanged(topic, coordinator);
             topicChange = cause;
             ofTopicChange = group.open();
         }

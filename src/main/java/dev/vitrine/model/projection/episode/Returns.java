@@ -1,14 +1,19 @@
 package dev.vitrine.model.projection.episode;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.episode.EpisodeDraft.PhaseDraft;
 import dev.vitrine.model.projection.fold.TopicsFold;
+import dev.vitrine.model.projection.snapshot.Arrow;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Step;
+import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
 
 import org.jspecify.annotations.Nullable;
@@ -17,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Builds the episodes of brokers that start again, resume or are reconnected, until they are in
 /// sync.
@@ -24,20 +30,26 @@ final class Returns implements Copyable {
 
     private final EpisodeLog log;
     private final ClusterState cluster;
+    private final CatchUp catchUp;
     private final Map<Integer, Return> open = new TreeMap<>();
 
     /// @param behind the partitions for which the broker is not in sync yet
-    private record Return(EpisodeDraft episode, Set<TopicPartition> behind) implements Copyable {}
+    /// @param diverged those in which it had records that the leader lacks
+    private record Return(
+            EpisodeDraft episode, Set<TopicPartition> behind, Set<TopicPartition> diverged)
+            implements Copyable {}
 
     Returns(EpisodeLog log, ClusterState cluster) {
         this.log = log;
         this.cluster = cluster;
+        catchUp = new CatchUp(cluster);
     }
 
     void begin(int broker, Episode.Mark at) {
         end(broker);
         Subject node = new Subject.OfNode(broker);
-        Return begun = new Return(log.begin(Episode.Kind.RETURN, node), new TreeSet<>());
+        Return begun =
+                new Return(log.begin(Episode.Kind.RETURN, node), new TreeSet<>(), new TreeSet<>());
         PhaseDraft phase =
                 begun.episode.add(Step.BROKER_RETURNS, at, cluster.controller()).by(node);
         cluster.partitions()
@@ -49,6 +61,9 @@ final class Returns implements Copyable {
                             node);
                     if (!each.isr().contains(broker)) {
                         begun.behind.add(each.id());
+                        if (hasDiverged(each, broker)) {
+                            begun.diverged.add(each.id());
+                        }
                     }
                 });
         open.put(broker, begun);
@@ -78,28 +93,76 @@ final class Returns implements Copyable {
         return found == null ? null : found.episode;
     }
 
-    /// Adds a truncation or an append to the return of a broker that is not in sync for this
-    /// partition yet.
-    ///
-    /// @param step [Step#TRUNCATION] or [Step#COPYING]
-    void changeLog(Step step, int broker, String topic, int number) {
+    void take(Exchange exchange) {
+        if (exchange.api == RequestApi.BROKER_REGISTRATION
+                && exchange.answer() == null
+                && exchange.request.node() == cluster.controller()) {
+            EpisodeDraft episode = of(exchange.request.fromNode());
+            if (episode != null && !episode.has(Step.DECISION)) {
+                exchange.addTo(episode, Arrow.Kind.REGISTRATION, Arrow.Content.NONE);
+            }
+        }
+    }
+
+    void truncated(Event.LogTruncated cut) {
+        PartitionView partition = behind(cut.node(), cut.topic(), cut.partition());
+        if (partition != null) {
+            catchUp.addTruncation(
+                    reach(Step.TRUNCATION, cut.node(), partition), cut, partition.leader());
+        }
+    }
+
+    void appended(Event.RecordsAppended copies) {
+        PartitionView partition = behind(copies.node(), copies.topic(), copies.partition());
+        if (partition != null && !awaitsTruncation(copies.node())) {
+            catchUp.addCopies(
+                    reach(Step.COPYING, copies.node(), partition), copies, partition.leader());
+        }
+    }
+
+    /// The partition, if a returning broker follows its leader and is not in sync yet.
+    private @Nullable PartitionView behind(int broker, String topic, int number) {
         Return found = open.get(broker);
-        if (found == null || found.behind.isEmpty()) {
-            return;
+        if (found == null || !found.behind.contains(new TopicPartition(topic, number))) {
+            return null;
         }
-        TopicPartition id = new TopicPartition(topic, number);
-        PartitionView partition = cluster.topics().partition(id);
-        if (found.behind.contains(id)
-                && partition != null
-                && partition.leader() != broker
-                && !partition.isOffline()) {
-            Subject node = new Subject.OfNode(broker);
-            found.episode
-                    .reach(step, cluster.controller())
-                    .by(node)
-                    .move(id, new Subject.OfNode(partition.leader()), node);
-            awaitRest(found);
+        PartitionView partition = cluster.topics().partition(new TopicPartition(topic, number));
+        return partition == null || partition.leader() == broker || partition.isOffline()
+                ? null
+                : partition;
+    }
+
+    private EpisodeDraft reach(Step step, int broker, PartitionView partition) {
+        Return found = requireNonNull(open.get(broker));
+        Subject node = new Subject.OfNode(broker);
+        found.episode
+                .reach(step, cluster.controller())
+                .by(node)
+                .move(partition.id(), new Subject.OfNode(partition.leader()), node);
+        awaitRest(found);
+        return found.episode;
+    }
+
+    /// Whether the broker still has records that a leader lacks. It copies each partition by
+    /// itself, and the phases wait for that partition, so that they show the deletion first.
+    private boolean awaitsTruncation(int broker) {
+        Return found = requireNonNull(open.get(broker));
+        return !found.episode.has(Step.TRUNCATION)
+                && !found.episode.has(Step.COPYING)
+                && found.diverged.stream()
+                        .flatMap(
+                                id -> Stream.ofNullable(behind(broker, id.topic(), id.partition())))
+                        .anyMatch(it -> cluster.works(it.leader()) && hasDiverged(it, broker));
+    }
+
+    private static boolean hasDiverged(PartitionView partition, int broker) {
+        ReplicaView own = partition.log(broker);
+        ReplicaView leaders = partition.log(partition.leader());
+        if (own == null || leaders == null || own.logEndOffset() <= leaders.logStartOffset()) {
+            return false;
         }
+        long last = own.logEndOffset() - 1;
+        return last >= leaders.logEndOffset() || own.epochAt(last) != leaders.epochAt(last);
     }
 
     /// Tracks the partitions for which returning brokers get in sync. Call for each change of a
@@ -111,10 +174,13 @@ final class Returns implements Copyable {
             if (isInSync && found.behind.remove(id)) {
                 if (before.leader() == now.leader()) {
                     Subject node = new Subject.OfNode(broker);
-                    found.episode
-                            .reach(Step.IN_SYNC, cluster.controller())
-                            .by(node)
-                            .move(id, new Subject.OfNode(now.leader()), node);
+                    if (!awaitsTruncation(broker)) {
+                        found.episode
+                                .reach(Step.IN_SYNC, cluster.controller())
+                                .by(node)
+                                .move(id, new Subject.OfNode(now.leader()), node);
+                        catchUp.addInSync(found.episode, broker, now.leader());
+                    }
                     found.episode.addChange(change);
                 }
                 awaitRest(found);
@@ -122,7 +188,8 @@ final class Returns implements Copyable {
                 awaitRest(found);
             } else if (!isInSync
                     && before.isr().contains(broker)
-                    && found.episode.isAt(Step.BROKER_RETURNS)
+                    && !found.episode.has(Step.COPYING)
+                    && !found.episode.has(Step.IN_SYNC)
                     && !TopicsFold.isInternal(now.topic())) {
                 // The broker was back before the controller noticed its end.
                 found.behind.add(id);

@@ -130,6 +130,12 @@ public final class ClientsFold implements Copyable {
         return client != null && client.inApp && client.goneAtMs == ClientView.HERE;
     }
 
+    /// Whether a client writes or reads records, and does not only look at the cluster.
+    public boolean usesRecords(String name) {
+        Client client = clients.get(name);
+        return client != null && (client.produces || client.consumes);
+    }
+
     boolean isInApp(String name) {
         Client client = clients.get(name);
         return client != null && client.inApp;

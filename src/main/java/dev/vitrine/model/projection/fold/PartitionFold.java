@@ -226,6 +226,10 @@ final class PartitionFold implements Copyable {
         }
     }
 
+    void nodeStarted(int node) {
+        past = past.afterStart(node);
+    }
+
     /// Handles an append by a follower. Only the records that an out-of-sync follower copies are
     /// noted.
     void copied(Event.RecordsAppended event) {

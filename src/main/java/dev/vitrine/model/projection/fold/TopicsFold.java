@@ -400,6 +400,15 @@ public final class TopicsFold implements Copyable {
         }
     }
 
+    public void nodeStarted(int node) {
+        for (Topic topic : topics.values()) {
+            for (PartitionFold partition : topic.partitions.values()) {
+                partition.nodeStarted(node);
+                touch(topic, partition);
+            }
+        }
+    }
+
     /// Ends the node's replica roles in all partitions.
     public void nodeEnded(int node) {
         for (Topic topic : topics.values()) {

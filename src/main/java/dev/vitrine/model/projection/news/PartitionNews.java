@@ -181,6 +181,20 @@ record PartitionNews(List<ClusterChange> all, ClusterChange change, TopicPartiti
     private @Nullable Draft inSync(ChangeEffect.PartitionMoved moved) {
         PartitionChanged before = moved.before();
         PartitionChanged now = moved.now();
+        if (before.addingReplicas().isEmpty()
+                && before.replicas().containsAll(now.replicas())
+                && now.replicas().size() < before.replicas().size()) {
+            int removed = before.replicas().size() - now.replicas().size();
+            return shared(
+                    Kind.REASSIGNMENT,
+                    removed,
+                    Message.of("%s {copy|copies} of %s {1$was|were} removed", removed, id),
+                    count ->
+                            Message.of(
+                                    "%s {copy|copies} of each of %s partitions {1$was|were}"
+                                            + " removed",
+                                    removed, count));
+        }
         if (!now.replicas().containsAll(before.replicas())) {
             return shared(
                     Kind.REASSIGNMENT,

@@ -33,7 +33,13 @@ public record PartitionPast(
             new PartitionPast(false, Map.of(), Set.of(), null, null, List.of(), List.of());
 
     /// @param hasHandedOver whether it still ran when the next leader was elected
-    public record FormerLeader(int node, boolean hasHandedOver) {}
+    /// @param hasRestarted whether it has started again since. A later failure has not caused this
+    ///   election
+    public record FormerLeader(int node, boolean hasHandedOver, boolean hasRestarted) {
+        public FormerLeader(int node, boolean hasHandedOver) {
+            this(node, hasHandedOver, false);
+        }
+    }
 
     /// The leader and epoch that the newest leader epoch replaced. A period without a leader is
     /// skipped.
@@ -119,6 +125,13 @@ public record PartitionPast(
                 election,
                 writes,
                 selfLeaders);
+    }
+
+    public PartitionPast afterStart(int node) {
+        return formerLeader == null || formerLeader.node != node
+                ? this
+                : afterElection(
+                        hasUncleanLeader, new FormerLeader(node, formerLeader.hasHandedOver, true));
     }
 
     public PartitionPast afterWipe(int node) {

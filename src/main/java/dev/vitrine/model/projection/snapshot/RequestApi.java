@@ -36,6 +36,8 @@ public enum RequestApi {
     SHARE_GROUP_HEARTBEAT,
     STREAMS_GROUP_HEARTBEAT,
     BROKER_HEARTBEAT,
+    BROKER_REGISTRATION,
+    VOTE,
 
     CREATE_TOPICS,
     DELETE_TOPICS,
@@ -91,5 +93,13 @@ public enum RequestApi {
     /// Whether its answers carry records.
     public boolean fetches() {
         return this == FETCH || this == SHARE_FETCH;
+    }
+
+    /// Whether a member of a group sends it again and again to its coordinator.
+    public boolean isOfMembersHeartbeat() {
+        return this == HEARTBEAT
+                || this == CONSUMER_GROUP_HEARTBEAT
+                || this == SHARE_GROUP_HEARTBEAT
+                || this == STREAMS_GROUP_HEARTBEAT;
     }
 }

@@ -1,5 +1,7 @@
 package dev.vitrine.model.projection.snapshot;
 
+import dev.vitrine.engine.event.TopicPartition;
+
 /// Identifies an entity on the stage that can be selected, inspected and described, such as a node,
 /// partition or client.
 public sealed interface Subject {
@@ -26,4 +28,8 @@ public sealed interface Subject {
 
     /// The cluster as a whole.
     record OfCluster() implements Subject {}
+
+    static Subject of(TopicPartition id) {
+        return new OfPartition(id.topic(), id.partition());
+    }
 }

@@ -479,11 +479,12 @@ public final class CardHeader {
                         : hasRoom(width(CTRL) + faulty) ? CTRL : "C";
         if (hasRoom(width(text))) {
             double end = drawing.label(x, y, text, TextStyle.SMALL, Colour.MUTED, on);
-            element(
-                    "controller-",
-                    text,
-                    say("epoch %s", scene.snapshot().controller().epoch()),
-                    new Box(x, y - BADGE_HEIGHT / 2, Math.max(ICON, end - x), BADGE_HEIGHT));
+            Box box = new Box(x, y - BADGE_HEIGHT / 2, Math.max(ICON, end - x), BADGE_HEIGHT);
+            String epoch = say("epoch %s", scene.snapshot().controller().epoch());
+            Subject broker = new Subject.OfNode(node.id());
+            drawing.add(
+                    badge("controller-", text, epoch, box)
+                            .with(SignMeaning.of(Sign.ACTIVE_CONTROLLER, Colour.ACCENT, broker)));
             x += width(text) + GAP;
         }
     }
@@ -530,15 +531,18 @@ public final class CardHeader {
     }
 
     private void element(String prefix, String text, String state, Box box) {
-        drawing.add(
-                new DrawnElement(
-                        prefix + node.id(),
-                        DrawnElement.Role.BADGE,
-                        text,
-                        state,
-                        Tooltips.of(node, scene),
-                        box,
-                        new Subject.OfNode(node.id())));
+        drawing.add(badge(prefix, text, state, box));
+    }
+
+    private DrawnElement badge(String prefix, String text, String state, Box box) {
+        return new DrawnElement(
+                prefix + node.id(),
+                DrawnElement.Role.BADGE,
+                text,
+                state,
+                Tooltips.of(node, scene),
+                box,
+                new Subject.OfNode(node.id()));
     }
 
     private record Button(Verb verb, Shape.Glyph glyph, String text) {}

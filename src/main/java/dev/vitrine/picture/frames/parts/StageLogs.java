@@ -400,7 +400,15 @@ public record StageLogs(
                         && partition.leader() != log.node();
         Ghost ghost = newest.ghost();
         boolean isReplaced = ghost.range().from() < log.logEndOffset();
-        return List.of(fitsBelow && isReplaced ? Truncation.belowItsOffsets(ghost) : newest);
+        if (fitsBelow && isReplaced) {
+            return List.of(Truncation.belowItsOffsets(ghost));
+        }
+        // After the end of a log that has grown further, the records would stand far from their
+        // offsets.
+        return List.of(
+                log.logEndOffset() > ghost.range().to() + ghost.range().size()
+                        ? Truncation.atItsOffsets(ghost)
+                        : newest);
     }
 
     private void labelNamedCells(LogLabels labels, Box cells) {

@@ -1,6 +1,7 @@
 package dev.vitrine.picture.motion.episode;
 
 import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.PhaseDetail;
 import dev.vitrine.picture.scene.ShownPhase;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -8,19 +9,16 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
 
-/// Draws the controller or coordinator that acts in a phase, and its messages. These marks lie
-/// above the stage, and move in each frame.
+import java.util.List;
+
+/// Draws the messages of a phase, and the marks of those who wait or decide. They lie above the
+/// stage, and move in each frame.
 public final class EpisodeMarks {
-
-    /// With reduced motion, a message stands halfway until it has arrived.
-    private static final double HALFWAY = 0.5;
-
     private EpisodeMarks() {}
 
     /// Draws nothing for a watched cluster, because Vitrine has not seen its messages.
     ///
     /// @param stage the drawing of the cards, without animation
-
     public static void draw(
             DrawingBuilder drawing,
             Drawing stage,
@@ -28,19 +26,46 @@ public final class EpisodeMarks {
             StageScene scene,
             ShownPhase shown,
             DrawingInput input) {
-        if (stations.cards().isEmpty() || input.snapshot().isWatched()) {
+        if (input.snapshot().isWatched()) {
             return;
         }
-        double sent =
-                shown.hasArrived()
-                        ? 1
-                        : input.isStill() ? HALFWAY : (1 - Math.cos(Math.PI * shown.sent())) / 2;
         MarkShapes shapes = new MarkShapes(drawing, new Box(0, 0, stage.width(), stage.height()));
-        if (shown.episode().kind() == Episode.Kind.REBALANCE) {
-            new CoordinatorMessages(shapes, stations, scene, stage.elements(), shown, sent, input)
+        Parties parties = new Parties(stage.elements());
+        if (shown.phase().detail() instanceof PhaseDetail.OfRecord record) {
+            RecordMarks marks = new RecordMarks(shapes, parties, record, shown, input);
+            Stations logs = marks.stations(stations);
+            new ArrowMarks(
+                            shapes,
+                            new Ways(logs, parties, List.of(), !logs.equals(stations)),
+                            scene,
+                            shown,
+                            input)
                     .draw();
+            marks.draw();
+        } else if (stations.cards().isEmpty()) {
+            return;
+        } else if (shown.episode().kind() == Episode.Kind.REBALANCE) {
+            CoordinatorMarks marks =
+                    new CoordinatorMarks(shapes, stations, parties, scene, shown, input);
+            marks.drawFrames();
+            new ArrowMarks(
+                            shapes,
+                            new Ways(stations, parties, marks.pill().stream().toList(), false),
+                            scene,
+                            shown,
+                            input)
+                    .draw();
+            marks.draw();
         } else {
-            new ControllerMarks(shapes, stations, scene, shown, sent, input).draw();
+            ControllerMarks marks = new ControllerMarks(shapes, stations, shown, input);
+            new ArrowMarks(
+                            shapes,
+                            new Ways(stations, parties, marks.pill().stream().toList(), false),
+                            scene,
+                            shown,
+                            input)
+                    .draw();
+            marks.draw();
         }
     }
 }

@@ -12,6 +12,7 @@ import dev.vitrine.picture.shapes.Route.Point;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TextStyle;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -23,7 +24,8 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
     private static final double PILL_HEIGHT = 22;
     private static final double PILL_PADDING = 10;
     private static final double LINE = 2;
-    private static final double ARROW = 6;
+    private static final double ARROW = 7;
+    private static final double CROSS = 6;
     private static final double HEART = 9;
     private static final double RING = 11;
     private static final int RING_PIECES = 24;
@@ -56,7 +58,10 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
         double width = Math.ceil(drawing.width(text, TextStyle.NAME)) + 2 * PILL_PADDING;
         return new Box(
                 Math.rint(Math.max(0, Math.min(at.x() - width / 2, stage.right() - width))),
-                Math.rint(Math.min(at.y() - PILL_HEIGHT / 2, stage.bottom() - PILL_HEIGHT)),
+                Math.rint(
+                        Math.max(
+                                0,
+                                Math.min(at.y() - PILL_HEIGHT / 2, stage.bottom() - PILL_HEIGHT))),
                 width,
                 PILL_HEIGHT);
     }
@@ -65,18 +70,81 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
         drawing.add(new DrawnElement("episode-" + id, DrawnElement.Role.SIGN, text, "", "", box));
     }
 
+    /// Adds the element of a message, for tests and screen readers.
+    void element(String id, String text, List<Point> way) {
+        element(
+                id,
+                text,
+                Box.union(
+                        way.stream()
+                                .map(at -> Box.around(at.x(), at.y(), at.x(), at.y(), 1))
+                                .toList()));
+    }
+
+    /// The first part of a line.
+    ///
+    /// @param share of its length, 0 to 1
+    static List<Point> beginningOf(List<Point> way, double share) {
+        double left =
+                share
+                        * IntStream.range(1, way.size())
+                                .mapToDouble(i -> distance(way.get(i - 1), way.get(i)))
+                                .sum();
+        List<Point> part = new ArrayList<>(List.of(way.getFirst()));
+        for (Point next : way.subList(1, way.size())) {
+            Point last = part.getLast();
+            double length = distance(last, next);
+            if (share < 1 && left < length) {
+                part.add(
+                        new Point(
+                                last.x() + (next.x() - last.x()) * left / length,
+                                last.y() + (next.y() - last.y()) * left / length));
+                break;
+            }
+            part.add(next);
+            left -= length;
+        }
+        return part;
+    }
+
+    private static double distance(Point one, Point other) {
+        return Math.hypot(other.x() - one.x(), other.y() - one.y());
+    }
+
+    /// A line that ends with a cross.
+    void failed(List<Point> way) {
+        Point end = way.getLast();
+        line(way, Colour.DANGER, Shape.Dash.SOLID);
+        for (double side : List.of(-CROSS, CROSS)) {
+            line(
+                    List.of(
+                            new Point(end.x() - CROSS, end.y() - side),
+                            new Point(end.x() + CROSS, end.y() + side)),
+                    Colour.DANGER,
+                    Shape.Dash.SOLID);
+        }
+    }
+
     void line(List<Point> way, Colour colour, Shape.Dash dash) {
+        path(way, LINE, colour, dash);
+    }
+
+    private void thick(List<Point> way, Colour colour, Shape.Dash dash) {
+        path(way, LINE + 1, colour, dash);
+    }
+
+    private void path(List<Point> way, double width, Colour colour, Shape.Dash dash) {
         drawing.add(
                 new Shape.Path(
                         way.stream().map(Point::x).toList(),
                         way.stream().map(Point::y).toList(),
-                        LINE,
+                        width,
                         Paint.of(colour),
                         dash));
     }
 
     /// A line with an arrowhead at its end.
-    void arrow(List<Point> way, Colour colour) {
+    void arrow(List<Point> way, Colour colour, Shape.Dash dash) {
         List<Point> points =
                 IntStream.range(0, way.size())
                         .filter(i -> i == 0 || !way.get(i).equals(way.get(i - 1)))
@@ -85,13 +153,13 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
         if (points.size() < 2) {
             return;
         }
-        line(points, colour, Shape.Dash.SOLID);
+        thick(points, colour, dash);
         Point tip = points.getLast();
         Point before = points.get(points.size() - 2);
-        double length = Math.hypot(tip.x() - before.x(), tip.y() - before.y());
+        double length = distance(before, tip);
         double dx = (tip.x() - before.x()) / length * ARROW;
         double dy = (tip.y() - before.y()) / length * ARROW;
-        line(
+        thick(
                 List.of(
                         new Point(tip.x() - dx - dy, tip.y() - dy + dx),
                         tip,
@@ -151,7 +219,7 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
                 CARD);
     }
 
-    /// Draws a frame around the card of a client that acts in the phase.
+    /// Draws a frame around a client that acts in the phase, or around a record.
     void frame(Box card, Colour colour) {
         drawing.add(
                 new Shape.Plate(

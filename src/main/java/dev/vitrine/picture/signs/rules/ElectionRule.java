@@ -32,7 +32,11 @@ final class ElectionRule implements SignRule {
         FormerLeader former = partition.past().formerLeader();
         boolean hasJustLed = notes.scene().traces().hasJustLed(replica.node(), replica.id());
         if (!replica.isUp() || hasJustLed) {
-            boolean led = hasJustLed || (former != null && former.node() == replica.node());
+            boolean led =
+                    hasJustLed
+                            || (former != null
+                                    && former.node() == replica.node()
+                                    && !former.hasRestarted());
             if (led
                     && !replica.isLeader()
                     && !replica.replication().thinksItLeads(replica.node())
@@ -121,7 +125,7 @@ final class ElectionRule implements SignRule {
                             say("leads with epoch %s", epoch),
                             say("epoch %s", epoch)));
         }
-        boolean tookOver = former != null && !scene.isUp(former.node());
+        boolean tookOver = former != null && !former.hasRestarted() && !scene.isUp(former.node());
         Note note = replica.note(Sign.TOOK_OVER, Colour.TEXT, Look.FILLED_PILL, say("took over"));
         if (scene.traces().hasNewLeader(replica.id())) {
             notes.addAnyway(

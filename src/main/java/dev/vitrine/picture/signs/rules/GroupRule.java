@@ -6,6 +6,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.Observation;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
@@ -18,6 +19,7 @@ import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Note.Look;
 import dev.vitrine.picture.words.LagText;
+import dev.vitrine.support.text.Message;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +113,30 @@ public record GroupRule(StageScene scene, GroupView group) {
 
     public Optional<Note> protocol() {
         return note("protocol", Look.PILL, Sign.PROTOCOL, colour(), say(group.protocol().message()))
-                .filter(Note::isReferenced);
+                .filter(Note::isReferenced)
+                .or(this::quietProtocol);
+    }
+
+    /// A stage whose menu can change the protocol names it at rest.
+    private Optional<Note> quietProtocol() {
+        if (!scene.isExplored()
+                || group.members().isEmpty()
+                || !group.hasConsumers()
+                || group.isShared()) {
+            return Optional.empty();
+        }
+        Message name =
+                group.protocol() != GroupProtocol.CLASSIC
+                        ? group.protocol().message()
+                        : group.assignor().equals("cooperative-sticky")
+                                ? Message.of("classic, cooperative")
+                                : group.protocol().message();
+        return Optional.of(
+                Note.of(
+                        "protocol-" + group.name(),
+                        Look.QUIET,
+                        SignMeaning.of(Sign.PROTOCOL, Colour.MUTED, about()),
+                        say(name)));
     }
 
     public Optional<Note> lag() {

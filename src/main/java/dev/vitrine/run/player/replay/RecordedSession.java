@@ -12,6 +12,7 @@ import dev.vitrine.run.action.ActionLog.Done;
 import dev.vitrine.run.player.StateComparison;
 import dev.vitrine.support.failure.UserFacingException;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -53,13 +54,33 @@ public record RecordedSession(
                 all.stream().takeWhile(each -> each.scripted() && each.atMs() <= fromMs).toList();
         return new RecordedSession(
                 earlier,
-                all.stream()
-                        .skip(earlier.size())
-                        .filter(each -> !(each.action() instanceof Action.Time))
-                        .toList(),
+                withoutUndone(
+                        all.stream()
+                                .skip(earlier.size())
+                                .filter(each -> !(each.action() instanceof Action.Time))
+                                .toList()),
                 fromMs,
                 untilMs,
                 past);
+    }
+
+    /// Leaves out each command that the user has undone, and its undo. Both stay if an action
+    /// between them stays, because that action has met their effect.
+    private static List<Done> withoutUndone(List<Done> all) {
+        List<Done> kept = new ArrayList<>();
+        long leftOut = 0;
+        for (Done each : all) {
+            while (each.number() < 0
+                    && !kept.isEmpty()
+                    && kept.getLast().number() == -each.number()) {
+                kept.removeLast();
+                leftOut = each.number();
+            }
+            if (leftOut == 0 || each.number() != leftOut) {
+                kept.add(each);
+            }
+        }
+        return List.copyOf(kept);
     }
 
     /// A sentence for each activity of the console or an outside program that a lesson does not
@@ -100,7 +121,7 @@ public record RecordedSession(
             sentences.add(
                     say(
                             "The console or a program has changed settings. The lesson has only"
-                                    + " those of topics."));
+                                    + " those of topics, and the throttle of a move."));
         }
     }
 }

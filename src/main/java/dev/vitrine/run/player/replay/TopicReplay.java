@@ -1,14 +1,18 @@
 package dev.vitrine.run.player.replay;
 
 import dev.vitrine.cluster.workload.Administrator.Owner;
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson.TopicPlan;
+import dev.vitrine.model.projection.snapshot.Episode;
+import dev.vitrine.model.projection.snapshot.PhaseDetail;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -162,7 +166,7 @@ final class TopicReplay {
             if (was == null) {
                 changes.add(creation(is, is.configs()));
             } else {
-                addChanges(changes, was, is);
+                addChanges(changes, was, is, now);
             }
         }
         changes.removeIf(change -> own.stream().anyMatch(action -> explains(action, change)));
@@ -170,12 +174,15 @@ final class TopicReplay {
         return changes;
     }
 
-    private static void addChanges(List<Action> changes, TopicView was, TopicView is) {
+    private static void addChanges(
+            List<Action> changes, TopicView was, TopicView is, Snapshot now) {
         if (is.partitions().size() > was.partitions().size()) {
             changes.add(growth(was, is));
         }
         Set<String> settings = new TreeSet<>(was.configs().keySet());
         settings.addAll(is.configs().keySet());
+        // A move brings its own throttle.
+        settings.removeIf(each -> each.endsWith(".replication.throttled.replicas"));
         settings.stream()
                 .filter(each -> !Objects.equals(was.configs().get(each), is.configs().get(each)))
                 .forEach(each ->
@@ -186,7 +193,9 @@ final class TopicReplay {
             PartitionView before = was.partitions().get(i);
             PartitionView after = is.partitions().get(i);
             if (!target(before).equals(target(after))) {
-                changes.add(new Action.Reassign(after.id(), target(after)));
+                changes.add(
+                        new Action.Reassign(
+                                after.id(), target(after), throttleOf(after.id(), now)));
             }
             if (after.leader() != before.leader()
                     && after.leader() == after.preferredLeader()
@@ -196,11 +205,29 @@ final class TopicReplay {
         }
     }
 
+    /// The limit that has held back the newest move of a partition.
+    private static int throttleOf(TopicPartition id, Snapshot now) {
+        return now.diagnostics().episodes().reversed().stream()
+                .filter(each -> each.kind() == Episode.Kind.MOVE && each.partitions().contains(id))
+                .limit(1)
+                .flatMap(each -> each.phases().stream())
+                .map(each ->
+                        each.detail() instanceof PhaseDetail.Throttle(long rate)
+                                ? Math.clamp(rate, 1, Integer.MAX_VALUE)
+                                : Action.Reassign.NO_THROTTLE)
+                .max(Comparator.naturalOrder())
+                .orElse(Action.Reassign.NO_THROTTLE);
+    }
+
     private static boolean explains(Action action, Action change) {
         if (action instanceof Action.CreatePartitions more) {
             return change instanceof Action.CreatePartitions same
                     && same.topic().equals(more.topic())
                     && same.partitions() == more.partitions();
+        }
+        if (action instanceof Action.Reassign move && change instanceof Action.Reassign found) {
+            return move.partition().equals(found.partition())
+                    && move.replicas().equals(found.replicas());
         }
         return action instanceof Action.RemoveBroker
                 ? change instanceof Action.Reassign || change instanceof Action.Elect

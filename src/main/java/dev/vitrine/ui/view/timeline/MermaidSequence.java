@@ -4,6 +4,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
 import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
+import dev.vitrine.support.text.Mermaid;
 import dev.vitrine.ui.view.TimeAxis;
 import dev.vitrine.ui.view.timeline.TimelineRows.Row;
 
@@ -131,24 +132,11 @@ final class MermaidSequence {
         return "    Note over " + first + (first.equals(last) ? "" : "," + last) + ": ";
     }
 
-    /// Shortens and escapes a text. In Mermaid `;` and a line break end a statement, `#` starts a
-    /// character code, `%%` starts a comment, and the word `end` breaks the diagram.
+    /// Shortens and escapes a text.
     static String escaped(String words) {
-        String cut =
-                words.length() <= TEXT_CHARS_MAX ? words : words.substring(0, TEXT_CHARS_MAX) + "…";
-        StringBuilder escaped = new StringBuilder();
-        cut.codePoints()
-                .forEach(c -> {
-                    switch (c) {
-                        case '#', ';', ':', '%', '<', '>', '"', '{', '}' ->
-                                escaped.append('#').append(c).append(';');
-                        default ->
-                                escaped.appendCodePoint(
-                                        Character.isISOControl(c) || c == 0x2028 || c == 0x2029
-                                                ? ' '
-                                                : c);
-                    }
-                });
-        return escaped.toString().replaceAll("(?i)\\b(e)(nd)\\b", "#101;$2");
+        return Mermaid.escaped(
+                words.length() <= TEXT_CHARS_MAX
+                        ? words
+                        : words.substring(0, TEXT_CHARS_MAX) + "…");
     }
 }

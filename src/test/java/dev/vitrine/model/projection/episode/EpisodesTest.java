@@ -6,6 +6,9 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Move;
+import dev.vitrine.model.projection.snapshot.Episode.Phase;
+import dev.vitrine.model.projection.snapshot.Episode.Step;
+import dev.vitrine.model.projection.snapshot.PhaseDetail;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 
@@ -47,31 +50,15 @@ final class EpisodesTest {
         "unclean-election, BROKER_DIES NO_HEARTBEAT DECISION DECISION CLIENTS_FOLLOW",
         "unclean-election, BROKER_RETURNS TRUNCATION COPYING IN_SYNC",
         "unclean-election, BROKER_RETURNS DECISION CLIENTS_FOLLOW",
-        "rebalance, MEMBER_LEAVES REVOCATION ASSIGNMENT READING",
-        "members-that-stay, MEMBER_IS_MISSED MEMBER_IS_REMOVED REVOCATION ASSIGNMENT READING",
+        "rebalance, MEMBER_LEAVES MEMBERS_LEARN REVOCATION PLANNING ASSIGNMENT READING",
+        "members-that-stay, MEMBER_IS_MISSED MEMBER_IS_REMOVED MEMBERS_LEARN REVOCATION PLANNING"
+                + " ASSIGNMENT READING",
         "members-that-stay, MEMBER_IS_MISSED MEMBER_JOINS ASSIGNMENT",
-        "share-group, MEMBER_JOINS ASSIGNMENT READING"
+        "share-group, MEMBER_JOINS PLANNING ASSIGNMENT READING",
+        "moving-partitions, MOVE_BEGINS COPYING IN_SYNC DECISION REPLICA_IS_DELETED CLIENTS_FOLLOW"
     })
     void aPhaseExistsOnlyIfItsEventsHappened(String lesson, String steps) {
         assertThat(episodes(lesson)).extracting(EpisodesTest::steps).contains(steps);
-    }
-
-    /// Each group has one member with six partitions when the second one joins.
-    @ParameterizedTest
-    @CsvSource({"eager, 6, true", "cooperative, 3, true", "modern, 3, false"})
-    void eachProtocolRevokesAndAssignsInItsOwnWay(
-            String group, int revoked, boolean memberAssigns) {
-        Episode second =
-                episodes("rebalance").stream()
-                        .filter(each -> each.group().equals(group))
-                        .toList()
-                        .get(1);
-
-        assertThat(steps(second)).isEqualTo("MEMBER_JOINS REVOCATION ASSIGNMENT READING");
-        assertThat(second.phases().get(1).moves()).hasSize(revoked);
-        assertThat(second.phases().get(2).actors())
-                .singleElement()
-                .isInstanceOf(memberAssigns ? Subject.OfClient.class : Subject.OfNode.class);
     }
 
     @Test
@@ -82,7 +69,7 @@ final class EpisodesTest {
                         .findFirst()
                         .orElseThrow();
 
-        assertThat(failover.phases().getLast().moves())
+        assertThat(phase(failover, Step.DECISION).moves())
                 .extracting(Move::subject)
                 .containsExactly(new Subject.OfGroup("kitchen"));
     }
@@ -96,5 +83,39 @@ final class EpisodesTest {
                 .extracting(Episode::awaited)
                 .isNotEmpty()
                 .containsOnly(Episode.Step.NEW_CONTROLLER);
+    }
+
+    /// Each group has one member with six partitions when the second one joins.
+    @ParameterizedTest
+    @CsvSource({
+        "eager, MEMBERS_LEARN REVOCATION PLANNING, 6, true",
+        "cooperative, MEMBERS_LEARN PLANNING REVOCATION PLANNING, 3, true",
+        "modern, PLANNING REVOCATION, 3, false"
+    })
+    void eachProtocolRevokesAndAssignsInItsOwnOrder(
+            String group, String middle, int revoked, boolean memberAssigns) {
+        Episode second =
+                episodes("rebalance").stream()
+                        .filter(each -> each.group().equals(group))
+                        .toList()
+                        .get(1);
+
+        assertThat(steps(second)).isEqualTo("MEMBER_JOINS " + middle + " ASSIGNMENT READING");
+        assertThat(phase(second, Step.REVOCATION).moves()).hasSize(revoked);
+        assertThat(phase(second, Step.REVOCATION).isPartial()).isEqualTo(revoked < 6);
+        assertThat(phase(second, Step.PLANNING).actors())
+                .singleElement()
+                .isInstanceOf(memberAssigns ? Subject.OfClient.class : Subject.OfNode.class);
+        assertThat(phase(second, Step.READING).detail())
+                .isInstanceOfSatisfying(
+                        PhaseDetail.Standstill.class,
+                        it -> assertThat(it.partitions()).isEqualTo(revoked));
+    }
+
+    private static Phase phase(Episode episode, Step step) {
+        return episode.phases().stream()
+                .filter(each -> each.step() == step)
+                .findFirst()
+                .orElseThrow();
     }
 }

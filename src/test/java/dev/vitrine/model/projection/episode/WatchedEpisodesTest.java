@@ -17,6 +17,8 @@ import java.util.TreeMap;
 
 /// A watched cluster has only the phases that two polls show.
 final class WatchedEpisodesTest {
+    private static final String WHY_NO_ARROWS =
+            "Vitrine only watches this cluster, and does not see its messages.";
 
     private static final List<Integer> BROKERS = List.of(1, 2, 3);
 
@@ -71,7 +73,11 @@ final class WatchedEpisodesTest {
         return now.diagnostics().episodes().stream()
                 .flatMap(episode ->
                         episode.phases().stream().map(phase -> PhaseText.of(episode, phase, now)))
-                .map(text -> (text.text() + " " + text.more()).strip())
+                .map(text -> text.text() + " " + text.more())
+                .map(text -> {
+                    assertThat(text).endsWith(WHY_NO_ARROWS);
+                    return text.replace(WHY_NO_ARROWS, "").strip();
+                })
                 .toList();
     }
 
@@ -92,8 +98,7 @@ final class WatchedEpisodesTest {
                         "The controller makes broker 3 the leader of orders-0.",
                         "Broker 2 is back, and starts as a follower. It must catch up before it may"
                                 + " lead again.",
-                        "Broker 2 is in sync again. It has caught up with the leader, so it could"
-                                + " take over.");
+                        "Broker 2 is in sync again.");
     }
 
     @Test
