@@ -79,7 +79,7 @@ final class LessonsOnKafkaTest {
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void itsFactsHold(String id) throws IOException, InterruptedException {
         Lesson lesson = read(id);
-        LessonOutcome outcome = play(lesson, id, POLL_PAUSE_MS);
+        LessonOutcome outcome = play(lesson, id, POLL_PAUSE_MS, new EventHub());
         List<FactResult> checked =
                 outcome.facts().stream()
                         .filter(each -> ObservedLesson.isChecked(each.fact(), lesson))
@@ -146,14 +146,15 @@ final class LessonsOnKafkaTest {
                                         part instanceof ConsumerPlan plan
                                                 ? plan.with("isolation.level", "read_uncommitted")
                                                 : part);
-        assertThat(play(changed, "changed", POLL_PAUSE_MS).wrong())
+        assertThat(play(changed, "changed", POLL_PAUSE_MS, new EventHub()).wrong())
                 .anyMatch(each -> each.reached() && each.found().contains("consumed"));
     }
 
     /// A follower joins the ISR, and only then does the leader accept records. One poll sees both.
     @Test
     void changesWithinOnePollKeepTheirOrder() throws IOException, InterruptedException {
-        LessonOutcome outcome = play(read("min-insync"), "slow-polls", LONG_POLL_PAUSE_MS);
+        LessonOutcome outcome =
+                play(read("min-insync"), "slow-polls", LONG_POLL_PAUSE_MS, new EventHub());
 
         assertThat(outcome.broken()).isEmpty();
         assertThat(outcome.wrong()).map(FactResult::found).isEmpty();
@@ -163,7 +164,7 @@ final class LessonsOnKafkaTest {
         return Files.createDirectories(Path.of("target", "conformance", "lessons", name));
     }
 
-    private static LessonOutcome play(Lesson lesson, String name, long pauseMs)
+    static LessonOutcome play(Lesson lesson, String name, long pauseMs, EventHub hub)
             throws IOException, InterruptedException {
         KafkaProcess.prepare();
         Lesson observed =
@@ -174,7 +175,6 @@ final class LessonsOnKafkaTest {
                                         part instanceof Lesson.Topology topology
                                                 ? withTimeouts(topology)
                                                 : part);
-        EventHub hub = new EventHub();
         try (KafkaNodes nodes = new KafkaNodes(folder(name), ObservedLesson.cuts(lesson), pauseMs);
                 Player player =
                         Player.open(
