@@ -24,7 +24,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
     <kafka.version>4.4.0</kafka.version>
-    <javafx.version>27.0.1.1</javafx.version>
+    <!-- The newest release with jars for Windows and macOS. Maven Central has version 27 only for Linux. -->
+    <javafx.version>26.0.2</javafx.version>
     <!-- Kafka Streams and Kafka's tools need Jackson 2, and one Jackson is enough. -->
     <jackson.version>2.23.1</jackson.version>
     <junit.version>6.1.3</junit.version>
