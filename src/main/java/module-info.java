@@ -36,6 +36,8 @@ module dev.vitrine {
             com.fasterxml.jackson.databind;
     opens dev.vitrine.cluster.workload.ledger to
             com.fasterxml.jackson.databind;
+    opens dev.vitrine.ui.film to
+            com.fasterxml.jackson.databind;
     opens dev.vitrine.ui.web to
             com.fasterxml.jackson.databind;
     opens dev.vitrine.cli to
