@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /// A recorded request, and its answer once that is sent.
 final class Exchange implements Copyable {
+    /// The maximum number of episodes that wait for one answer.
+    private static final int AWAITED_MAX = 8;
+
     final Event.RequestReceived request;
     final RequestApi api;
     final Episode.Mark askedAt;
@@ -96,7 +99,7 @@ final class Exchange implements Copyable {
         } else if (answeredAt != null) {
             episode.addArrow(
                     new Arrow(kind, request.api(), asked, asker(), answeredAt, 1, content));
-        } else if (awaited.size() < Arrow.Content.ABOUT_MAX) {
+        } else if (awaited.size() < AWAITED_MAX) {
             awaited =
                     Stream.concat(awaited.stream(), Stream.of(new Awaited(episode, kind, content)))
                             .toList();

@@ -100,7 +100,8 @@ public record Arrow(
     /// @param number the broker, the offset or the count that the message names
     /// @param text the key of a record, or the name of an error; may be empty
     public record Content(List<Subject> about, long number, String text) {
-        public static final int ABOUT_MAX = 8;
+        /// A label names at most two of them.
+        private static final int ABOUT_MAX = 8;
 
         /// Values of `number`: the message names none, names different ones, or names no leader.
         public static final long NO_NUMBER = -1;
