@@ -32,10 +32,11 @@ final class BuildTest {
     private static final boolean IS_ARM = System.getProperty("os.arch").equals("aarch64");
     private static final int JAVAFX_MODULES = 4;
     private static final Pattern JAVAFX_JAR =
-            Pattern.compile("DEBUG] +org\\.openjfx:[\\w-]+:jar:([^:]+):[\\d.]+:compile");
+            Pattern.compile("- org\\.openjfx:[\\w-]+:jar:([^:\\s]+):[\\d.]+ \\[compile]");
 
     /// What Maven's script uses. Git is not among them.
-    private static final List<String> TOOLS = List.of("dirname", "expr", "ls", "tr", "uname");
+    private static final List<String> TOOLS =
+            List.of("dirname", "expr", "ls", "sed", "tr", "uname");
 
     @TempDir Path root;
     private Path project;
