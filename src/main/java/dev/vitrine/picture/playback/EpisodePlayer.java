@@ -30,6 +30,9 @@ final class EpisodePlayer {
     /// The longest time that an episode waits for the screen.
     private static final long WAIT_MS_MAX = 3_000;
 
+    /// A live episode leaves slow motion when it is this far behind and a later episode has begun.
+    private static final long SLOW_LATE_MS_MAX = 20_000;
+
     /// Nobody notices a jump of this length.
     private static final long UNNOTICED_MS = 250;
 
@@ -400,12 +403,26 @@ final class EpisodePlayer {
         }
         if (next != null && isOwn) {
             if (ms >= goalMs) {
+                hurryIfLate(next, course);
                 enter(next, false);
                 play(next, 0, course);
             }
         } else if ((isReleased || inEpisodeMs >= SentenceTimer.SENTENCE_MS_MIN)
                 && (next != null || !expectsNextPhase(current.episode(), ms, course))) {
             end();
+        }
+    }
+
+    private void hurryIfLate(Cue next, Course course) {
+        Moment head = position.head();
+        if (pace == Pace.SLOW
+                && course.isLive()
+                && !isReplay
+                && !isStepping
+                && head.nowMs() - next.atMs() > SLOW_LATE_MS_MAX
+                && episodes.ofHead().stream().anyMatch(each -> each.id() > next.episode().id())) {
+            pace = Pace.QUICK;
+            text = PhaseText.of(next.episode(), head.snapshot());
         }
     }
 
