@@ -352,7 +352,7 @@ final class ExploreJourneyTest {
     private static void awaitThirdCook(OpenWindow open) {
         // The episode shows the move, in place of a label on the partition.
         Await.until(
-                "the phases of the rebalance", () -> open.enabled("3  New assignment").isPresent());
+                "the phases of the rebalance", () -> open.enabled("5  New assignment").isPresent());
         awaitSentence(
                 open, "cook3 joined the group kitchen, so its partitions were shared out again.");
         Await.until("its card", () -> member(open, "cook3") != null);

@@ -383,6 +383,15 @@ final class EpisodeWitness {
                 .anyMatch(move ->
                         move.to() instanceof Subject.OfNode(int leader)
                                 && switch (event) {
+                                    case Event.RequestReceived e
+                                            when move.subject()
+                                                    instanceof Subject.OfGroup(String group) ->
+                                            isOf(e.clientId(), client)
+                                                    && ((e.node() == leader
+                                                                    && e.group().equals(group))
+                                                            || e.api().equals("FindCoordinator"));
+                                    case Event.ClientBelieved _ when move.partition() == null ->
+                                            false;
                                     case Event.RequestReceived e ->
                                             isOf(e.clientId(), client)
                                                     && e.node() == leader

@@ -101,8 +101,16 @@ final class SignClaims {
                 (it, truth) -> !truth.partition(it.word(1)).replicas().contains(it.node()));
         claims.add(
                 "sign ACTIVE_CONTROLLER",
-                "CONTROLLER.*",
+                "CONTROLLER.*|controller|CTRL|C",
                 (it, truth) -> truth.node(it.node(), _ -> truth.leadsQuorum(it.node())));
+
+        claims.add(
+                "sign PROTOCOL",
+                "(classic|consumer)(?: protocol|(, cooperative))",
+                (it, truth) ->
+                        truth.group(it.group()).protocolType().equals(it.word(1))
+                                && truth.group(it.group()).assignor().equals("cooperative-sticky")
+                                        == (it.word(2) != null));
 
         claims.add(
                 "sign ISR",
@@ -535,7 +543,7 @@ final class SignClaims {
                 claims,
                 "the same quantity is checked in the inspector",
                 """
-                COMMITTED_RECORDS UNCOMMITTED_RECORDS LEADER_EPOCH GENERATION PROTOCOL LAG_CHART
+                COMMITTED_RECORDS UNCOMMITTED_RECORDS LEADER_EPOCH GENERATION LAG_CHART
                 ONLY_REPLICA INTERNAL_TOPIC COORDINATOR MAJORITY STANDBY ADDRESSES NOTE
                 """);
         exempt(

@@ -143,11 +143,6 @@ final class EpisodeDraft implements Copyable {
         subjects.add(subject);
     }
 
-    void addSubject(Subject subject) {
-        subjects.add(subject);
-        log.changed(id, this);
-    }
-
     /// Returns the newest phase with this step, or begins one. If it is the episode's last phase,
     /// it is extended to the present event. Modify the result only before the next event.
     PhaseDraft reach(Step step, int authority) {

@@ -9,8 +9,6 @@ import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,12 +26,6 @@ final class GroupEpisodes implements Copyable {
 
     /// The groups that may have an open episode.
     private final Map<String, GroupRebalances> active = new TreeMap<>();
-
-    /// The sequence number of the last topic change that made a group rebalance. The next field has
-    /// that group's episode.
-    private long topicChange = ClusterChange.UNKNOWN;
-
-    private @Nullable EpisodeDraft ofTopicChange;
 
     GroupEpisodes(EpisodeLog log, ClusterState cluster) {
         this.cluster = cluster;
@@ -155,21 +147,10 @@ final class GroupEpisodes implements Copyable {
             case ChangeEffect.MemberLeft(String client, Reason why) -> group.left(client, why);
             case ChangeEffect.MemberRejoined(String client) -> group.rejoined(client, coordinator);
             case ChangeEffect.GroupTopicChanged(String topic) ->
-                    topicChanged(group, change.cause(), topic, coordinator);
+                    group.topicChanged(topic, coordinator);
             default -> {}
         }
         addChange(name, change);
-    }
-
-    /// All groups that read a topic share the episode of its change.
-    private void topicChanged(GroupRebalances group, long cause, String topic, int coordinator) {
-        if (cause >= 0 && cause == topicChange && ofTopicChange != null) {
-            group.share(ofTopicChange);
-        } else {
-            group.topicChanged(topic, coordinator);
-            topicChange = cause;
-            ofTopicChange = group.open();
-        }
     }
 
     private void addChange(String name, ClusterChange change) {

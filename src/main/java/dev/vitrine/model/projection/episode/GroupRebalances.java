@@ -84,15 +84,6 @@ final class GroupRebalances implements Copyable {
         return open;
     }
 
-    /// Joins the episode of another group whose rebalance has the same cause.
-    void share(EpisodeDraft episode) {
-        if (!episode.equals(open)) {
-            close();
-            open = episode;
-            episode.addSubject(group);
-        }
-    }
-
     private int coordinator() {
         return state == null ? -1 : state.node();
     }
