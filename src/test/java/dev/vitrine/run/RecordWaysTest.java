@@ -12,6 +12,7 @@ import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Step;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.truth.ArrowWitness;
+import dev.vitrine.picture.playback.MessageList;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

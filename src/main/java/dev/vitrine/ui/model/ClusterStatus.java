@@ -6,7 +6,6 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.news.Headline;
-import dev.vitrine.model.projection.snapshot.ClusterCounts;
 import dev.vitrine.model.projection.snapshot.Incident;
 import dev.vitrine.model.projection.snapshot.Observation;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -14,6 +13,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.wait.Majority;
+import dev.vitrine.picture.ClusterCounts;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.run.ClusterSetup;
 

@@ -8,7 +8,7 @@ import dev.vitrine.engine.event.Event.ReplicaRole;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.Projector;
-import dev.vitrine.model.projection.snapshot.OffsetsTopic;
+import dev.vitrine.model.projection.fold.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 
 import java.util.ArrayList;

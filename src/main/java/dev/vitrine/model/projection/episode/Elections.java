@@ -4,6 +4,7 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.episode.EpisodeDraft.PhaseDraft;
+import dev.vitrine.model.projection.fold.OffsetsTopic;
 import dev.vitrine.model.projection.fold.TopicsFold;
 import dev.vitrine.model.projection.snapshot.Arrow;
 import dev.vitrine.model.projection.snapshot.ChangeEffect;
@@ -12,7 +13,6 @@ import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Move;
 import dev.vitrine.model.projection.snapshot.Episode.Step;
-import dev.vitrine.model.projection.snapshot.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Subject;
 

@@ -171,7 +171,7 @@ final class Moves implements Copyable {
     }
 
     void topicDeleted(String topic) {
-        Map.copyOf(open)
+        new TreeMap<>(open)
                 .forEach((id, moving) -> {
                     if (id.topic().equals(topic)) {
                         moving.adding.clear();

@@ -2,9 +2,9 @@ package dev.vitrine.model.projection.finding;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.fold.HarmCauses;
+import dev.vitrine.model.projection.fold.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.NumberedName;
-import dev.vitrine.model.projection.snapshot.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.PartitionPast;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.RequestApi;

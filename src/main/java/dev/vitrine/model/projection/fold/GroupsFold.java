@@ -10,7 +10,6 @@ import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.GroupState;
 import dev.vitrine.model.projection.snapshot.GroupStep;
 import dev.vitrine.model.projection.snapshot.OffsetResets;
-import dev.vitrine.model.projection.snapshot.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.ShareSpan;
 import dev.vitrine.model.projection.snapshot.SharedPartition;

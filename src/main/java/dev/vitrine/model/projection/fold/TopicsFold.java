@@ -5,7 +5,6 @@ import dev.vitrine.engine.event.ReasonText;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.ConfigResource;
 import dev.vitrine.model.projection.snapshot.Copyable;
-import dev.vitrine.model.projection.snapshot.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.Severity;

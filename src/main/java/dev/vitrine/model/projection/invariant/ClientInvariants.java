@@ -2,10 +2,10 @@ package dev.vitrine.model.projection.invariant;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.fold.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.GroupState;
 import dev.vitrine.model.projection.snapshot.GroupStep;
-import dev.vitrine.model.projection.snapshot.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.support.text.Message;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.model.projection.Projector;
+import dev.vitrine.model.projection.fold.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
-import dev.vitrine.model.projection.snapshot.OffsetsTopic;
 
 import org.junit.jupiter.api.Test;
 

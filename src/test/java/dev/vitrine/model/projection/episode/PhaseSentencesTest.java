@@ -9,7 +9,7 @@ import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.news.PhaseText;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.run.MessageList;
+import dev.vitrine.picture.playback.MessageList;
 import dev.vitrine.run.RunEpisodes;
 
 import org.junit.jupiter.api.Test;

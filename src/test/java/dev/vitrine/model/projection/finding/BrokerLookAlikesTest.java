@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.model.projection.finding.Finding.Kind;
-import dev.vitrine.model.projection.snapshot.OffsetsTopic;
+import dev.vitrine.model.projection.fold.OffsetsTopic;
 
 import org.junit.jupiter.api.Test;
 

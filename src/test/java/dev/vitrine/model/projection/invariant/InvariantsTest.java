@@ -10,8 +10,8 @@ import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.engine.event.TransactionState;
 import dev.vitrine.model.projection.Projector;
+import dev.vitrine.model.projection.fold.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.InvariantResult;
-import dev.vitrine.model.projection.snapshot.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.Subject;
 
 import org.junit.jupiter.api.BeforeEach;

@@ -12,6 +12,7 @@ import dev.vitrine.model.projection.EventsByHand;
 import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.picture.ClusterCounts;
 
 import org.junit.jupiter.api.Test;
 

@@ -11,7 +11,7 @@ import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.engine.event.TransactionState;
 import dev.vitrine.model.projection.finding.ScriptedPrograms;
-import dev.vitrine.model.projection.snapshot.OffsetsTopic;
+import dev.vitrine.model.projection.fold.OffsetsTopic;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;

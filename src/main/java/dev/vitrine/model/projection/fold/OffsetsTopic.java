@@ -1,4 +1,4 @@
-package dev.vitrine.model.projection.snapshot;
+package dev.vitrine.model.projection.fold;
 
 /// Kafka's internal topic that stores groups and their offsets. The leader of a group's partition
 /// is the group's coordinator.

@@ -1,4 +1,4 @@
-package dev.vitrine.run;
+package dev.vitrine.picture.playback;
 
 import static dev.vitrine.support.text.Texts.say;
 
