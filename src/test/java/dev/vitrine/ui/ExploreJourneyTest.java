@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 
 /// A student opens free play, and it explains what the student does: once by mouse, once by keys.
 @Tag("slow")
@@ -351,8 +353,13 @@ final class ExploreJourneyTest {
 
     private static void awaitThirdCook(OpenWindow open) {
         // The episode shows the move, in place of a label on the partition.
+        // The number of the phase depends on when the members send their heartbeats.
         Await.until(
-                "the phases of the rebalance", () -> open.enabled("5  New assignment").isPresent());
+                "the phases of the rebalance",
+                () ->
+                        IntStream.rangeClosed(1, Episode.PHASES_MAX)
+                                .anyMatch(number ->
+                                        open.enabled(number + "  New assignment").isPresent()));
         awaitSentence(
                 open, "cook3 joined the group kitchen, so its partitions were shared out again.");
         Await.until("its card", () -> member(open, "cook3") != null);
