@@ -6,7 +6,6 @@ import dev.vitrine.cluster.live.files.WholeFile;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Episode;
-import dev.vitrine.picture.playback.MessageList;
 import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordWays;
 import dev.vitrine.run.RunEpisodes;

@@ -2,6 +2,7 @@ package dev.vitrine.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.cli.MessageList;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.cluster.workload.ledger.RecordFate;
@@ -12,7 +13,6 @@ import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Step;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.truth.ArrowWitness;
-import dev.vitrine.picture.playback.MessageList;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -30,7 +30,7 @@ final class EpisodePlayer {
     /// The longest time that an episode waits for the screen.
     private static final long WAIT_MS_MAX = 3_000;
 
-    /// A live episode leaves slow motion when it is this far behind and a later episode has begun.
+    /// A live episode leaves slow motion when it is this far behind and has happened again.
     private static final long SLOW_LATE_MS_MAX = 20_000;
 
     /// Nobody notices a jump of this length.
@@ -420,10 +420,16 @@ final class EpisodePlayer {
                 && !isReplay
                 && !isStepping
                 && head.nowMs() - next.atMs() > SLOW_LATE_MS_MAX
-                && episodes.ofHead().stream().anyMatch(each -> each.id() > next.episode().id())) {
+                && episodes.ofHead().stream().anyMatch(each -> repeats(each, next.episode()))) {
             pace = Pace.QUICK;
             text = PhaseText.of(next.episode(), head.snapshot());
         }
+    }
+
+    private static boolean repeats(Episode later, Episode episode) {
+        return later.id() > episode.id()
+                && later.kind() == episode.kind()
+                && later.subjects().equals(episode.subjects());
     }
 
     private boolean expectsNextPhase(Episode episode, double ms, Course course) {

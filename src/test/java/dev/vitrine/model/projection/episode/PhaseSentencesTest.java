@@ -2,6 +2,7 @@ package dev.vitrine.model.projection.episode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.cli.MessageList;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.engine.event.Event;
@@ -9,7 +10,6 @@ import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.news.PhaseText;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.picture.playback.MessageList;
 import dev.vitrine.run.RunEpisodes;
 
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package dev.vitrine.picture.playback;
+package dev.vitrine.cli;
 
 import static dev.vitrine.support.text.Texts.say;
 
