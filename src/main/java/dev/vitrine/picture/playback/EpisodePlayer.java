@@ -33,6 +33,9 @@ final class EpisodePlayer {
     /// A live episode leaves slow motion when it is this far behind and has happened again.
     private static final long SLOW_LATE_MS_MAX = 20_000;
 
+    /// A live episode that repeats the one before it is quick if it begins this late.
+    private static final long REPEAT_LATE_MS_MAX = 4_000;
+
     /// Nobody notices a jump of this length.
     private static final long UNNOTICED_MS = 250;
 
@@ -261,6 +264,7 @@ final class EpisodePlayer {
         boolean resumes = episode.id() == lastId;
         if (!resumes) {
             pace = paces.of(episode, first.index() == 0 && isTypical(episode), course.pace);
+            pace = pace == Pace.SLOW && isLateRepeat(first, course) ? Pace.QUICK : pace;
         }
         waitedMs = 0;
         inEpisodeMs = resumes ? SentenceTimer.SENTENCE_MS_MIN : 0;
@@ -424,6 +428,15 @@ final class EpisodePlayer {
             pace = Pace.QUICK;
             text = PhaseText.of(next.episode(), head.snapshot());
         }
+    }
+
+    private boolean isLateRepeat(Cue first, Course course) {
+        return course.isLive()
+                && course.pace == null
+                && position.head().nowMs() - first.atMs() > REPEAT_LATE_MS_MAX
+                && episodes.find(lastId, 0)
+                        .filter(last -> repeats(first.episode(), last.episode()))
+                        .isPresent();
     }
 
     private static boolean repeats(Episode later, Episode episode) {
