@@ -20,10 +20,15 @@ const consumer = new Consumer({ ...common, groupId: name, sessionTimeout: 41000,
 const stream = await consumer.consume({ topics: [name], mode: MessagesStreamModes.EARLIEST, autocommit: false })
 let read = 0
 let commits = 0
+const newest = new Map()
 for await (const message of stream) {
+  newest.set(message.partition, message)
   if (++read % 10 === 0) {
-    await message.commit()
-    commits++
+    for (const each of newest.values()) {
+      await each.commit()
+      commits++
+    }
+    newest.clear()
   }
   if (read === written[0] + written[1]) {
     break

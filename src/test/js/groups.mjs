@@ -77,6 +77,10 @@ class Member {
   }
 
   async leave () {
+    // When the stream closes, it drops the offsets that wait behind a commit that is under way.
+    while (this.stream.offsetsToCommit.size > 0) {
+      await once(this.stream, 'autocommit')
+    }
     await this.stream.close()
     await this.consumer.close()
   }
@@ -124,7 +128,7 @@ async function groupWhoseMembersComeAndGo () {
   await Promise.all([first.owns(2), second.owns(2)])
   assert.deepEqual([...first.owned, ...second.owned].toSorted(), [0, 1, 2, 3])
   const described = (await admin.describeGroups({ groups: [groupId] })).get(groupId)
-  assert.equal(described.state, 'STABLE')
+  assert.equal(described.state, 'Stable')
   assert.equal(described.members.size, 2)
   say('two members share a topic')
 
@@ -142,7 +146,7 @@ async function groupsEnd () {
   const [{ topics }] = await admin.listConsumerGroupOffsets({ groups: [groupId] })
   const committed = topics.flatMap(of => of.partitions).reduce((sum, p) => sum + p.committedOffset, 0n)
   assert.equal(committed, 120n)
-  assert.equal((await admin.listGroups()).get(groupId).state, 'EMPTY')
+  assert.equal((await admin.listGroups()).get(groupId).state, 'Empty')
   await admin.deleteGroups({ groups: [groupId] })
   assert.ok(!(await admin.listGroups()).has(groupId))
   await admin.deleteTopics({ topics: [topic] })
