@@ -10,6 +10,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
 
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Draws the messages of a phase, and the marks of those who wait or decide. They lie above the
 /// stage, and move in each frame.
@@ -31,16 +32,11 @@ public final class EpisodeMarks {
         }
         MarkShapes shapes = new MarkShapes(drawing, new Box(0, 0, stage.width(), stage.height()));
         Parties parties = new Parties(stage.elements());
+        Consumer<Ways> arrows = ways -> new ArrowMarks(shapes, ways, scene, shown, input).draw();
         if (shown.phase().detail() instanceof PhaseDetail.OfRecord record) {
             RecordMarks marks = new RecordMarks(shapes, parties, record, shown, input);
             Stations logs = marks.stations(stations);
-            new ArrowMarks(
-                            shapes,
-                            new Ways(logs, parties, List.of(), !logs.equals(stations)),
-                            scene,
-                            shown,
-                            input)
-                    .draw();
+            arrows.accept(new Ways(logs, parties, List.of(), !logs.equals(stations)));
             marks.draw();
         } else if (stations.cards().isEmpty()) {
             return;
@@ -48,23 +44,11 @@ public final class EpisodeMarks {
             CoordinatorMarks marks =
                     new CoordinatorMarks(shapes, stations, parties, scene, shown, input);
             marks.drawFrames();
-            new ArrowMarks(
-                            shapes,
-                            new Ways(stations, parties, marks.pill().stream().toList(), false),
-                            scene,
-                            shown,
-                            input)
-                    .draw();
+            arrows.accept(new Ways(stations, parties, marks.pill().stream().toList(), false));
             marks.draw();
         } else {
             ControllerMarks marks = new ControllerMarks(shapes, stations, shown, input);
-            new ArrowMarks(
-                            shapes,
-                            new Ways(stations, parties, marks.pill().stream().toList(), false),
-                            scene,
-                            shown,
-                            input)
-                    .draw();
+            arrows.accept(new Ways(stations, parties, marks.pill().stream().toList(), false));
             marks.draw();
         }
     }
