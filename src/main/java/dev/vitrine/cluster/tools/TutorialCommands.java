@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Reads a command as a tutorial has it. What stands before the tool, such as `docker exec kafka`,
 /// is left out and never runs. A command that Vitrine does not need gets a sentence on what to do
@@ -218,28 +217,10 @@ public final class TutorialCommands {
     ///   lacks
     private static @Nullable Message advice(String script, List<String> words) {
         if (CONTAINERS.contains(script)) {
-            if (Stream.of("stop", "kill", "pause").anyMatch(words::contains)) {
-                return advice("kafka-server-stop", words);
-            }
-            if (Stream.of("start", "restart", "unpause").anyMatch(words::contains)) {
-                return Message.of(
-                        "To start a broker again, select it in the window and press Restart, or"
-                                + " type restart 1 into vitrine serve.");
-            }
-            return Stream.of("exec", "attach", "cp").anyMatch(words::contains)
-                    ? Message.of(
-                            "You need no container: type Kafka's commands, such as kafka-topics"
-                                    + " --list, without %s.",
-                            script)
-                    : Message.of(
-                            "Vitrine is the cluster, so you need no container: vitrine --config"
-                                    + " docker-compose.yml takes the brokers from a Compose file.");
+            return SetupCommands.ofContainers(script, words);
         }
         if (MANAGERS.contains(script)) {
-            return Message.of(
-                    "Vitrine is the cluster, so you do not need %s: vitrine --port 9092 puts it"
-                            + " where tutorials expect Kafka.",
-                    script);
+            return SetupCommands.ofManager(script, words);
         }
         return switch (script) {
             case "zookeeper-server-start", "zookeeper-server-stop", "zkServer", "zkserver" ->
@@ -263,10 +244,7 @@ public final class TutorialCommands {
                                             .filter(word -> word.endsWith(".properties"))
                                             .findFirst()
                                             .orElse("server.properties")));
-            case "kafka-server-stop" ->
-                    Message.of(
-                            "To stop a broker, select it in the window and press Stop, or type stop"
-                                    + " 1 into vitrine serve.");
+            case "kafka-server-stop" -> SetupCommands.STOP;
             case "connect-standalone",
                     "connect-distributed",
                     "connect-mirror-maker",

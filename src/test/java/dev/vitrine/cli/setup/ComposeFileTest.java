@@ -185,7 +185,23 @@ final class ComposeFileTest {
         assertThatThrownBy(() -> setup("services: !!java.io.File [a]"))
                 .hasMessageContaining("no YAML");
         assertThatThrownBy(() -> setup("services: {web: {image: nginx}}"))
-                .hasMessageContaining("no service that is a Kafka broker");
+                .hasMessageContaining("no service that is a Kafka broker")
+                .hasMessageNotContaining("--brokers");
+    }
+
+    @Test
+    void serviceThatStartsKafkaWithAFileGetsThatFileAsItsHint() throws IOException {
+        String services =
+                "services: {a: {%1$s}, b: {%1$s}}"
+                        .formatted(
+                                "command: 'kafka-server-start.sh /s/a.properties', volumes:"
+                                        + " ['./:/s']");
+        assertThatThrownBy(() -> setup(services))
+                .hasMessageContaining("cannot reach /s/a.properties");
+
+        Path file = Files.writeString(folder.resolve("a.properties"), "node.id=1");
+        assertThatThrownBy(() -> setup(services))
+                .hasMessageContaining("in a, b, so use --config " + file + " --brokers 2");
     }
 
     @Test

@@ -98,6 +98,15 @@ final class TutorialCommandsTest {
                     ID="$(bin/kafka-storage.sh random-uuid)" ! do not need this step
                     kafka-storage format --cluster-id <id> ! do not need this step
                     docker compose up -d ! vitrine --config docker-compose.yml
+                    docker compose -f kafka.yml up ! vitrine --config kafka.yml
+                    docker run -p 9092:9092 apache/kafka:4.1.0 ! vitrine --port 9092
+                    docker run -p 8080:8080 provectuslabs/kafka-ui ! does not know this docker command
+                    docker logs kafka ! does not know this docker command
+                    docker stop postgres ! does not know this docker command
+                    docker stop zookeeper ! need no ZooKeeper
+                    brew install jq ! does not know this brew command
+                    sudo systemctl stop kafka.service ! To stop a broker
+                    confluent kafka topic list ! does not know this confluent command
                     docker exec -it kafka bash ! You need no container
                     docker exec kafka rm -r /data ! You need no container
                     docker compose stop kafka-2 ! To stop a broker

@@ -63,11 +63,7 @@ public final class ComposeFile {
         nodes = started.stream().filter(ComposeFile::isNode).toList();
         brokers = nodes.stream().filter(ComposeService::isBroker).toList();
         if (brokers.isEmpty()) {
-            throw new CommandException(
-                    file
-                            + " has no service that is a Kafka broker, with a variable such as"
-                            + " KAFKA_ADVERTISED_LISTENERS; if an image has Kafka inside, use"
-                            + " --brokers 1 --port 9092 instead of the file");
+            throw new CommandException(file + whyNoBroker());
         }
         nodes.forEach(each -> notices.addAll(each.notices()));
         listeners = brokers.stream().map(it -> new ComposeListeners(file.toString(), it)).toList();
@@ -85,6 +81,32 @@ public final class ComposeFile {
                 "skipped, because their ports are not published: the listeners ",
                 listeners.getFirst().unpublished());
         listeners.getFirst().unsupported().forEach(name -> notices.add(Kind.SECURED, name));
+    }
+
+    /// The rest of a sentence on what the file has in place of a broker that Vitrine can read.
+    private String whyNoBroker() {
+        List<ComposeService> starters =
+                started.stream().filter(each -> each.startFile().isPresent()).toList();
+        if (starters.isEmpty()) {
+            return " has no service that is a Kafka broker, with a variable such as"
+                    + " KAFKA_ADVERTISED_LISTENERS"
+                    + (started.stream().anyMatch(ComposeService::hasAllInOneImage)
+                            ? "; its image has Kafka inside, so use --brokers 1 --port 9092 instead"
+                                    + " of the file"
+                            : "; Vitrine does not know what its images and commands start");
+        }
+        String inside = starters.getFirst().startFile().orElseThrow();
+        String names =
+                starters.stream().map(ComposeService::name).collect(Collectors.joining(", "));
+        return starters.getFirst()
+                .pathOutside(inside)
+                .flatMap(variables::beside)
+                .map(path ->
+                        ": Kafka starts with a settings file in %s, so use --config %s --brokers %s"
+                                .formatted(names, path, starters.size()))
+                .orElse(
+                        ": Kafka starts with a settings file in %s, and Vitrine cannot reach %s; give a copy of it to --config, with --brokers %s"
+                                .formatted(names, inside, starters.size()));
     }
 
     /// Whether a file is meant as one.

@@ -38,6 +38,14 @@ final class ComposeService {
             Pattern.compile(
                     "kafka-server-start|kafka-storage|start-kafka|kafka\\.Kafka|/(run|launch)\\b");
 
+    private static final Pattern START_FILE =
+            Pattern.compile(
+                    "kafka-server-start(?:\\.sh)?\\s++(?:-daemon\\s++)?[\"']?([^\\s\"';&|]++)");
+
+    /// Images that run one broker at port 9092 beside other programs.
+    private static final Pattern ALL_IN_ONE_IMAGE =
+            Pattern.compile("fast-data-dev|lensesio/box|spotify/kafka");
+
     /// A broker has one of them or an id, unless it runs with the defaults of its image.
     private static final Set<String> OF_BROKER =
             Set.of("listeners", "advertised.listeners", "advertised.host.name", "process.roles");
@@ -184,6 +192,15 @@ final class ComposeService {
                 unread(entry);
             }
         }
+    }
+
+    /// The settings file in the container with which its command starts a broker.
+    Optional<String> startFile() {
+        return START_FILE.matcher(wholeCommand()).results().map(it -> it.group(1)).findFirst();
+    }
+
+    boolean hasAllInOneImage() {
+        return ALL_IN_ONE_IMAGE.matcher(written(fields.get("image"))).find();
     }
 
     /// Whether its command creates topics. A script in another file is not read.
