@@ -65,6 +65,17 @@ def latest() -> None:
     consumer(auto_offset_reset="latest" if WRONG else "earliest")
 
 
+def regroup() -> None:
+    create()
+    send(3)
+    first = consumer()
+    read(first, 3)
+    close(first)
+    send(7)
+    time.sleep(2)
+    consumer(group_id=NAME + "-new" if WRONG else NAME, auto_offset_reset="latest")
+
+
 def rerun() -> None:
     create()
     send(3)
@@ -78,12 +89,6 @@ def crowd() -> None:
     create(1 if WRONG else 2)
     consumer("ann")
     consumer("ben")
-
-
-def half() -> None:
-    create(2)
-    consumer("ann")
-    consumer("ben", group_id=NAME if WRONG else NAME + "-own")
 
 
 def typo() -> None:
@@ -115,6 +120,7 @@ def nocommit() -> None:
                          auto_offset_reset="earliest", enable_auto_commit=False, api_version=(2, 5, 0))
     for _ in range(3):
         next(cook)
+    cook.poll(1000)
     if not WRONG:
         cook.commit()
     cook.close()
@@ -134,18 +140,14 @@ def beyond() -> None:
     consumer(topic="").commit(offsets=[TopicPartition(NAME, 0, 50 if WRONG else 10)], asynchronous=False)
 
 
-def assign(clients: tuple[str, ...] = ("ann", "ben")) -> None:
+def assign() -> None:
     create(2)
     send(8)
-    for client in clients:
+    for client in ("ann", "ben"):
         if WRONG:
             consumer(client, "").assign([TopicPartition(NAME, 0), TopicPartition(NAME, 1)])
         else:
             consumer(client)
-
-
-def alone() -> None:
-    assign(("ann",))
 
 
 def slow() -> None:
@@ -159,6 +161,26 @@ def slow() -> None:
         time.sleep(0.5)
 
 
+def paused() -> None:
+    create()
+    producer = Producer(config("shop"))
+    cook = consumer(auto_commit_interval_ms=500)
+    send(1)
+    read(cook, 1)
+    cook.pause(cook.assignment())
+    for second in range(55):
+        for _ in range(3):
+            producer.produce(NAME, "pizza")
+        cook.consume(100, 1)
+        if second == 10 and not WRONG:
+            cook.resume(cook.assignment())
+
+
+def minimum() -> None:
+    create(1, {"min.insync.replicas": "2" if WRONG else "1"})
+    send(3)
+
+
 def hot() -> None:
     create(3)
     send(60, 1 if WRONG else 20)
@@ -170,15 +192,6 @@ def noflush() -> None:
                              retries=10, api_version=(2, 5, 0))
     producer.send(NAME, b"pizza")
     if not WRONG:
-        producer.flush()
-    end()
-
-
-def hasty() -> None:
-    create()
-    producer = KafkaProducer(bootstrap_servers=ADDRESS, client_id=NAME + "-producer-1", retries=10)
-    if not WRONG:
-        producer.send(NAME, b"pizza")
         producer.flush()
     end()
 

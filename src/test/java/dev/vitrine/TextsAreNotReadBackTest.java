@@ -50,7 +50,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry(
                             "model.projection.finding.RefusalTroubles", "Kafka's names of errors"),
                     Map.entry(
-                            "model.projection.finding.ConsumerFindings",
+                            "model.projection.account.ProgressRemarks",
                             "the group id of Kafka's console consumer"),
                     Map.entry("model.projection.finding.Trouble", "the name of a setting"),
                     Map.entry("model.projection.finding.WriteTroubles", "Kafka's name of an error"),
@@ -59,9 +59,11 @@ final class TextsAreNotReadBackTest {
                     Map.entry(
                             "model.projection.snapshot.ShownConsumer",
                             "the values of a consumer's settings"),
+                    Map.entry("model.projection.account.Remarks", "Kafka's default client ids"),
+                    Map.entry("model.projection.finding.ClusterTroubles", "the value of acks"),
                     Map.entry(
-                            "model.projection.finding.ProducerFindings",
-                            "Kafka's default client ids"),
+                            "model.projection.snapshot.ClientActivity",
+                            "the reason that Kafka's client sends"),
                     Map.entry(
                             "model.projection.finding.TopicFindings",
                             "the value of cleanup.policy"),
@@ -76,9 +78,7 @@ final class TextsAreNotReadBackTest {
                             "run.player.replay.ConfirmedStep",
                             "the name of a partition, to make it a reference"),
                     Map.entry("model.projection.account.Account", "Kafka's names of errors"),
-                    Map.entry(
-                            "model.projection.account.Departure",
-                            "the name of a setting, and the reason that Kafka's client sends"),
+                    Map.entry("model.projection.account.Departure", "the name of a setting"),
                     Map.entry("model.projection.account.Library", "the name of a client's library"),
                     Map.entry("model.projection.Keyframe", "names of the JDK's classes"),
                     Map.entry(

@@ -52,7 +52,7 @@ final class WatchedSentences {
             Object key = List.of(each.kind(), each.subjects(), each.evidence().template());
             holding.add(key);
             if (!said.contains(key)) {
-                print(now, each.evidence() + " " + each.details());
+                print(now, each.evidence() + " " + each.secondLine());
             }
         }
         said = holding;

@@ -61,7 +61,7 @@ public final class RecordingFile {
     /// - 18: has `ClientDeclared`, and the age of the records in a request
     /// - 19: has the number of records that compaction removed
     /// - 20: has the checksum of a batch that a leader stores, and `ClientRemoved`
-    static final int VERSION = 20;
+    static final int VERSION = 21;
 
     /// The oldest version that can be read: the first release.
     static final int OLDEST = 3;

@@ -22,6 +22,7 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /// Reads the [OffsetUse]s of the answers on one connection.
 public final class OffsetUses {
@@ -37,6 +39,8 @@ public final class OffsetUses {
     private static final int SAMPLED_BATCHES_PER_SECOND_MAX = 32;
 
     private static final int KEYS_PER_BATCH_MAX = 8;
+    private static final int KEY_NAME_BYTES_MAX = 40;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\x{FFFD}]");
 
     private long second;
     private int sampled;
@@ -83,7 +87,7 @@ public final class OffsetUses {
             }
         }
         Kind kind = isReadCommitted ? Kind.FETCHED_COMMITTED : Kind.FETCHED;
-        return Optional.of(new OffsetUse(kind, topic, partition, from, to, count, List.of()));
+        return Optional.of(new OffsetUse(kind, topic, partition, from, to, count));
     }
 
     private static int count(RecordBatch batch) {
@@ -138,6 +142,7 @@ public final class OffsetUses {
                         && records.firstBatch() != null) {
                     RecordBatch batch = records.firstBatch();
                     long from = each.baseOffset();
+                    List<byte[]> keys = keys(batch);
                     uses.add(
                             new OffsetUse(
                                     Kind.ACKNOWLEDGED,
@@ -146,32 +151,44 @@ public final class OffsetUses {
                                     from,
                                     from + count(batch),
                                     count(batch),
-                                    keys(batch)));
+                                    keys.stream().map(OffsetUses::hashOf).toList(),
+                                    keys.stream().map(OffsetUses::nameOf).toList()));
                 }
             }
         }
         return uses;
     }
 
-    private List<Long> keys(RecordBatch stored) {
+    private static long hashOf(byte[] key) {
+        return (long) Utils.murmur2(key) << Integer.SIZE
+                | Integer.toUnsignedLong(ByteBuffer.wrap(key).hashCode());
+    }
+
+    private static String nameOf(byte[] key) {
+        String start =
+                new String(
+                        key, 0, Math.min(key.length, KEY_NAME_BYTES_MAX), StandardCharsets.UTF_8);
+        return UNPRINTABLE.matcher(start).replaceAll("?")
+                + (key.length > KEY_NAME_BYTES_MAX ? "…" : "");
+    }
+
+    private List<byte[]> keys(RecordBatch stored) {
         if (sampled++ >= SAMPLED_BATCHES_PER_SECOND_MAX) {
             return List.of();
         }
-        List<Long> hashes = new ArrayList<>();
+        List<byte[]> keys = new ArrayList<>();
         try (var records = stored.streamingIterator(BufferSupplier.NO_CACHING)) {
             for (int i = 0; i < KEYS_PER_BATCH_MAX && records.hasNext(); i++) {
                 ByteBuffer key = records.next().key();
                 // Some libraries treat an empty key like none.
                 if (key != null && key.hasRemaining()) {
-                    hashes.add(
-                            (long) Utils.murmur2(Utils.toArray(key)) << Integer.SIZE
-                                    | Integer.toUnsignedLong(key.hashCode()));
+                    keys.add(Utils.toArray(key));
                 }
             }
         } catch (KafkaException e) {
             // A broker checks less of a record than a consumer does. Such a batch gives no sample.
             return List.of();
         }
-        return hashes;
+        return keys;
     }
 }

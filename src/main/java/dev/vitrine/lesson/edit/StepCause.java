@@ -65,7 +65,7 @@ record StepCause(String address, List<Fact> facts) {
             case CLIENT_PAUSED -> at(StepHarm.address(Sign.STATE, client));
             case MACHINE_FAULT -> at(node.orElse(""));
             case HOT_KEY -> at(nameOf(Subject.OfPartition.class, cause.subjects()).orElse(""));
-            case CLIENT_SLOW, MEMBER_LATE -> at(client.orElse(""));
+            case CLIENT_SLOW, CLIENT_STANDS, MEMBER_LATE -> at(client.orElse(""));
             case QUOTA ->
                     at(StepHarm.address(Sign.QUOTA, harm.client()))
                             .with(harm.client().stream().map(StepCause::throttled));

@@ -68,7 +68,7 @@ public final class Projector implements Copyable {
     private final ClientNames names = new ClientNames(clients, accounts);
     private final RightsFold rights = new RightsFold(activity, names, clients);
     private final DeliveriesFold deliveries = new DeliveriesFold(topics);
-    private final TopicUsesFold uses = new TopicUsesFold(clients);
+    private final TopicUsesFold uses = new TopicUsesFold(clients, accounts);
     private final MessagesFold messages = new MessagesFold();
     private final FrameTrafficFold traffic = new FrameTrafficFold();
     private final TransactionsFold transactions = new TransactionsFold(activity);

@@ -281,6 +281,16 @@ public final class StageScene {
         return sign == null || (allows(sign) && isDue(sign, refersTo(meaning)));
     }
 
+    /// Whether the stage marks the keys of a topic that have moved, although no text refers to
+    /// them.
+    public boolean hasMovedKeys(String topic) {
+        return !isFocused
+                && snapshot().usage().splitKeys().stream()
+                        .anyMatch(each ->
+                                each.second().id().topic().equals(topic)
+                                        && each.first().partitions() != each.second().partitions());
+    }
+
     /// Whether a step of the chapter may show a sign, so that it needs space from the first step
     /// on.
     public boolean willShow(Sign sign) {

@@ -27,8 +27,6 @@ public final class TroubledParts {
             EnumSet.of(
                     Finding.Kind.RECORDS_LOST,
                     Finding.Kind.WRITES_TO_FORMER_LEADER,
-                    Finding.Kind.FETCH_LOOP,
-                    Finding.Kind.UNCOMMITTED,
                     Finding.Kind.FOLLOWER_DOWN,
                     Finding.Kind.TOO_FEW_IN_SYNC);
 
@@ -47,6 +45,8 @@ public final class TroubledParts {
                         .all()
                         .filter(each -> !isOver(each, now, episode))
                         .forEach(episode.explains(finding) ? parts::markClient : parts::add);
+            } else if (finding.isStanding() && finding.record() != null) {
+                parts.detailed.addAll(finding.subjects());
             }
         }
         findings.heldUpProducers()

@@ -14,17 +14,23 @@ public final class LagText {
 
     private LagText() {}
 
-    /// `12`; `12+` when some partitions have records but no commit; `–` when nothing is committed.
+    /// `12`; `12+` when some partitions have records but no commit; `–` when no commit lies within
+    /// its log.
     public static String total(List<Lag> lags) {
-        long total = Lag.total(lags);
+        long total = Lag.total(lags.stream().filter(lag -> !lag.isBeyondEnd()).toList());
         return number(total) + (total == Lag.UNKNOWN || uncommitted(lags) == 0 ? "" : "+");
     }
 
     /// Why the total is incomplete, such as `no offset committed yet`; empty if it is complete.
     public static String missing(List<Lag> lags) {
         long uncommitted = uncommitted(lags);
+        if (lags.stream().anyMatch(Lag::isBeyondEnd)) {
+            return say("a commit is beyond the end");
+        }
         if (Lag.total(lags) == Lag.UNKNOWN) {
-            return say("no offset committed yet");
+            return lags.stream().allMatch(lag -> lag.committed() == Lag.UNKNOWN)
+                    ? say("no offset committed yet")
+                    : say("no broker has the log");
         }
         return uncommitted == 0
                 ? ""
@@ -46,15 +52,18 @@ public final class LagText {
 
     private static long uncommitted(List<Lag> lags) {
         return lags.stream()
-                .filter(lag -> lag.lag() == Lag.UNKNOWN && lag.highWatermark() > 0)
+                .filter(lag ->
+                        lag.committed() == Lag.UNKNOWN
+                                && lag.lag() == Lag.UNKNOWN
+                                && lag.highWatermark() > 0)
                 .count();
     }
 
     public static String tip(Lag lag) {
-        boolean isKnown = lag.lag() != Lag.UNKNOWN;
+        boolean isKnown = lag.lag() != Lag.UNKNOWN && !lag.isBeyondEnd();
         return lag.id()
                 + ": "
-                + (isKnown
+                + (lag.committed() != Lag.UNKNOWN
                         ? say("committed %s", NumberFormats.grouped(lag.committed()))
                         : say("no offset committed yet"))
                 + ", "

@@ -61,10 +61,9 @@ public record ConfigWarnings(Snapshot snapshot, Map<String, String> brokerSettin
                     new Warning(
                             say("%s %s > %s replicas", MIN_IN_SYNC, minimum, replicas),
                             say(
-                                    "Every produce request with acks=all fails with"
-                                            + " NOT_ENOUGH_REPLICAS: the topic can never have %s"
-                                            + " replicas in sync.",
-                                    minimum)));
+                                    "Kafka lowers the minimum to %s, and acknowledges the records."
+                                            + " Older versions refused them.",
+                                    replicas)));
         } else if (minimum == replicas && replicas > 1) {
             findings.add(
                     new Warning(
@@ -105,14 +104,15 @@ public record ConfigWarnings(Snapshot snapshot, Map<String, String> brokerSettin
                             say(
                                     "Produce requests with acks=all fail until %s replicas are in"
                                             + " sync again.",
-                                    minimum)));
+                                    Math.min(minimum, replicas))));
         }
         return findings;
     }
 
     private boolean isBelowMinimum(PartitionView view) {
         TopicView topic = snapshot.topic(view.id().topic());
-        return topic != null && view.isr().size() < minInSync(topic);
+        return topic != null
+                && view.isr().size() < Math.min(minInSync(topic), view.replicas().size());
     }
 
     private List<Warning> ofClient(@Nullable ClientView client) {

@@ -44,7 +44,7 @@ public final class Watcher implements AutoCloseable {
         now.activity().forEach(each -> said.add(each.text()));
         Findings.of(now)
                 .all()
-                .forEach(each -> said.add((each.evidence() + " " + each.details()).strip()));
+                .forEach(each -> said.add((each.evidence() + " " + each.secondLine()).strip()));
         return now;
     }
 

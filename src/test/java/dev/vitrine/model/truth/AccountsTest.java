@@ -109,12 +109,13 @@ final class AccountsTest {
         assertThat(text(now, NAME))
                 .contains(
                         "It wrote 30 records, with one record in each request.",
-                        "A sample of them has 5 different keys.",
+                        "A sample of them has 5 different keys: “",
                         "It first sent records after")
                 .doesNotContain("fetched", "subscribed");
         assertThat(text(now, CONSUMER))
                 .contains(
-                        "It subscribed to counter, and was last given counter-0, counter-1.",
+                        "It subscribed to counter.",
+                        "Its group gave it counter-0, counter-1.",
                         "It fetched 30 records",
                         "It got its first partitions after",
                         "had been in the log for")
@@ -253,6 +254,6 @@ final class AccountsTest {
                 .contains("0 committed, 1 aborted, 0 open", "also used by next");
         assertThat(text(now, "next")).contains("1 committed, 0 aborted", "compression.type=gzip");
         assertThat(text(now, "shop"))
-                .contains("2 days old", "were given old timestamps", "has no key");
+                .contains("2 days old", "expires in the producer", "has no key");
     }
 }

@@ -93,7 +93,7 @@ helped
 {'startProducer':{'name':'shop','topic':'orders','recordsPerSecond':4}}
 {'startConsumer':{'name':'cook','topics':['orders'],'group':'kitchen','processingMs':400,'settings':{'max.poll.records':'1'}}}
 = FASTER_CONSUMER
-? .*faster than that. A faster consumer helps.
+? .*Each second, 4 records come in, and 2.5 go out. A faster consumer helps.
 follow
 helped
 """),
@@ -116,7 +116,7 @@ helped
 {'startConsumer':{'name':'cook3','topics':['orders'],'group':'kitchen','processingMs':400,'settings':{'max.poll.records':'1'}}}
 {'startProducer':{'name':'shop','topic':'orders','recordsPerSecond':5,'keys':['Ann','Ann','Ann','Ann','Ben','Ann','Ann','Ann','Ann','Gil']}}
 = MORE_KEYS
-? .*, because most records have the key Ann. They all go to orders-\\d, .* More different keys help.
+? .*, because most records have the key “Ann”. They all go to orders-\\d, .* More different keys help.
 {'stopClient':'shop'}
 {'startProducer':{'name':'shop','topic':'orders','recordsPerSecond':5,'keys':['Gil','Ben','Ann','Kim','Max','Eve','Lea','Pia','Cem']}}
 helped
@@ -220,21 +220,6 @@ follow
 helped
 """),
                             Map.entry(
-                                    Advice.NEW_GROUP,
-"""
-{'createTopic':{'name':'orders','replicas':[[1,2,3]]}}
-{'sendRecord':{'topic':'orders','value':'tea'}}
-{'startConsumer':{'name':'cook','topics':['orders'],'group':'kitchen'}}
-! committed 1
-{'stopClient':'cook'}
-{'startConsumer':{'name':'my-cook','topics':['orders'],'group':'kitchen'}}
-= NEW_GROUP
-{'stopClient':'my-cook'}
-{'startConsumer':{'name':'my-clerk','topics':['orders'],'group':'billing'}}
-helped
-! (has fetched|Fetched:) 1
-"""),
-                            Map.entry(
                                     Advice.RESET_OFFSETS,
 """
 {'createTopic':{'name':'orders','replicas':[[3]]}}
@@ -273,13 +258,7 @@ helped
 
     @Test
     void eachAdviceHasATestThatFollowsIt() {
-        assertThat(
-                        Stream.concat(
-                                        SCRIPTS.keySet().stream(),
-                                        MistakesTest.FOLLOWED.values().stream())
-                                .distinct())
-                .as("advice with a script here, or with a corrected program in MistakesTest")
-                .containsExactlyInAnyOrder(Advice.values());
+        assertThat(SCRIPTS.keySet()).containsExactlyInAnyOrder(Advice.values());
         SCRIPTS.forEach((advice, script) ->
                 assertThat(script.lines()).containsSubsequence("= " + advice, "helped"));
     }

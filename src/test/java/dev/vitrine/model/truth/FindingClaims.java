@@ -4,8 +4,12 @@ import static dev.vitrine.cluster.live.NodeStatus.State.PAUSED;
 
 import dev.vitrine.cluster.live.LoggedRecord;
 
-import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// When each kind of finding is true.
@@ -49,8 +53,8 @@ final class FindingClaims {
 
     private static void ofRecords(Claims claims) {
         claims.add(
-                "finding NEVER_SENT",
-                "@ left .*",
+                "finding OF_ACCOUNT",
+                "@ left without .*",
                 (it, truth) ->
                         truth.history.has(it.word(1) + " (killed|stopped|failed)")
                                 && truth.history.count(
@@ -64,21 +68,39 @@ final class FindingClaims {
                 (it, truth) -> Math.abs(truth.produced(it.word(1)).failed() - it.number(2)) <= 2);
 
         claims.add(
-                "finding LEFT_WITHOUT_SENDING",
-                "@ asked .*",
+                "finding OF_ACCOUNT",
+                "@ asked for a producer id.*",
                 (it, truth) -> truth.history.has(it.word(1) + " (killed|stopped|failed)"));
+        for (String kind : List.of("KEY_MOVED", "KEY_SPLIT")) {
+            claims.add(
+                    "finding " + kind,
+                    "@ has records with (?:# keys?|the keys? (.*)) in two partitions",
+                    FindingClaims::hasSplitKeys);
+        }
         claims.add(
-                "finding ASKED_AND_LEFT",
-                "@ asked .*",
-                (it, truth) -> truth.history.has(it.word(1) + " (killed|stopped|failed)"));
+                "finding SETTING_LIMITED",
+                "@ has min.insync.replicas=#, but only # replicas?",
+                (it, truth) ->
+                        it.number(2) > it.number(3)
+                                && truth.partitionsOf(it.word(1))
+                                        .map(truth::partition)
+                                        .anyMatch(each -> each.replicas().size() == it.number(3)));
         claims.add(
-                "finding KEY_MOVED",
-                "@ wrote (?:a|the same) key to @,? and (?:@ wrote the same key )?to @",
-                (it, truth) -> hasSplitKey(it, truth));
+                "finding SETTING_LIMITED",
+                "@ has min.insync.replicas=#, but @ writes with acks=#",
+                (it, truth) ->
+                        truth.history.has(
+                                "did startProducer name "
+                                        + it.word(3)
+                                        + " .*acks "
+                                        + it.word(4)
+                                        + ".*"));
         claims.add(
-                "finding KEY_SPLIT",
-                "@ wrote (?:a|the same) key to @,? and (?:@ wrote the same key )?to @",
-                (it, truth) -> hasSplitKey(it, truth));
+                "finding SETTING_LIMITED",
+                "@ has retention.ms=#, but cleanup.policy=compact",
+                (it, truth) ->
+                        truth.history.has("did .*retention.ms.*\\b" + it.word(2) + "\\b.*")
+                                && truth.history.has("did .*compact.*"));
         claims.add(
                 "finding NEW_PARTITIONS_EMPTY",
                 "@ is empty: @ has not .*",
@@ -141,17 +163,11 @@ final class FindingClaims {
                         assigned(it.word(2), truth) == it.number(4)
                                 && truth.members(it.word(2)).size() == it.number(3)
                                 && owns(it.word(1), it.word(2), 0, truth));
-        claims.add(
-                "finding SHARES_PARTITIONS",
-                "@ has # of # .* the group @ have the rest",
-                (it, truth) ->
-                        owns(it.word(1), it.word(4), it.number(2), truth)
-                                && assigned(it.word(4), truth) == it.number(3));
     }
 
     private static void ofConsumers(Claims claims) {
         claims.add(
-                "finding BEGAN_AT_END",
+                "finding OF_ACCOUNT",
                 "@ began at the end, and passed over # .*",
                 (it, truth) ->
                         truth.hasSetting(it.word(1), "auto.offset.reset", "latest")
@@ -159,7 +175,7 @@ final class FindingClaims {
                                         <= offsetsOf(
                                                 truth.partition(it.partition()).topic(), truth));
         claims.add(
-                "finding ALL_COMMITTED",
+                "finding OF_ACCOUNT",
                 "@ has got no record: the group @ .*",
                 (it, truth) ->
                         truth.log(
@@ -168,35 +184,34 @@ final class FindingClaims {
                                         truth.committed(it.word(2), it.partition())
                                                 >= log.highWatermark()));
         claims.add(
-                "finding JUMPED",
+                "finding OF_ACCOUNT",
                 "@ asked for offset .*",
                 (it, truth) -> truth.history.has(it.word(1) + " got OFFSET_OUT_OF_RANGE"));
+        // A member that stands still can be the cause of its group's lag.
+        for (String kind : List.of("finding NO_PROGRESS", RootClaims.KIND)) {
+            claims.add(
+                    kind,
+                    "@ has not fetched for # s",
+                    (it, truth) ->
+                            Math.min(
+                                            truth.silentMs(it.word(1), "Fetch"),
+                                            truth.silentMs(it.word(1), "ShareFetch"))
+                                    >= it.number(2) * 1_000L);
+        }
+        for (String kind : List.of("finding NO_PROGRESS", "finding OF_ACCOUNT", RootClaims.KIND)) {
+            claims.add(
+                    kind,
+                    "@ has fetched @ up to offset #, and the commit stands at offset #",
+                    (it, truth) ->
+                            truth.committed(it.group(), it.word(2)) == it.number(4)
+                                    && it.number(3) < truth.highestEnd(it.word(2)));
+        }
         claims.add(
-                "finding NOT_FETCHING",
-                "@ has partitions .* for # s",
+                "finding OF_ACCOUNT",
+                "@ has fetched records, and the group @ has no commit for (.*)",
                 (it, truth) ->
-                        Math.min(
-                                        truth.silentMs(it.word(1), "Fetch"),
-                                        truth.silentMs(it.word(1), "ShareFetch"))
-                                >= it.number(2) * 1_000L);
-        claims.add(
-                "finding COMMIT_STANDS",
-                "@ has fetched @ up to offset #, but the commit has stood at offset # .*",
-                (it, truth) ->
-                        truth.committed(it.group(), it.word(2)) == it.number(4)
-                                && it.number(3) < truth.highestEnd(it.word(2)));
-        claims.add(
-                "finding NEVER_COMMITTED",
-                "@ has fetched .*",
-                (it, truth) ->
-                        truth.history.count(
-                                        it.word(1) + " started",
-                                        truth.nowMs - truth.silentMs(it.word(1), "OffsetCommit"))
-                                > 0);
-        claims.add(
-                "finding COMMITS_ONE_BEHIND",
-                "@ has fetched @ up to offset #, .*",
-                (it, truth) -> truth.committed(it.group(), it.word(2)) == it.number(3));
+                        it.partitions(3).stream()
+                                .allMatch(id -> truth.committed(it.word(2), id) < 0));
         claims.add("finding PAUSED", "@ is paused.*", (it, truth) -> truth.isPaused(it.word(1)));
     }
 
@@ -218,17 +233,24 @@ final class FindingClaims {
                                 && RawHistory.ids(each.assignment()).size() == partitions);
     }
 
-    private static boolean hasSplitKey(Claims.Said it, Witness truth) {
-        return !Collections.disjoint(
-                keys(it.word(1), it.word(2), truth),
-                keys(it.word(it.word(3) == null ? 1 : 3), it.word(4), truth));
-    }
-
-    private static List<String> keys(String client, String partition, Witness truth) {
-        return truth.sent.of(client).stream()
-                .filter(each -> partition.equals(each.partition()))
-                .map(SentRecords.Acknowledged::key)
-                .toList();
+    /// Whether the named keys, or at least as many, were acknowledged in two partitions of the
+    /// topic.
+    private static boolean hasSplitKeys(Claims.Said it, Witness truth) {
+        Map<String, Set<String>> places = new HashMap<>();
+        truth.history.started.stream()
+                .flatMap(client -> truth.sent.of(client).stream())
+                .filter(each ->
+                        each.partition() != null && each.partition().startsWith(it.word(1) + "-"))
+                .forEach(each ->
+                        places.computeIfAbsent(each.key(), _ -> new HashSet<>())
+                                .add(each.partition()));
+        places.values().removeIf(partitions -> partitions.size() < 2);
+        return it.word(3) == null
+                ? places.size() >= it.number(2)
+                : Pattern.compile("“(.*?)”")
+                        .matcher(it.word(3))
+                        .results()
+                        .allMatch(key -> places.containsKey(key.group(1)));
     }
 
     private static void exempt(Claims claims) {
@@ -242,13 +264,7 @@ final class FindingClaims {
         Stream.of("WAITS", "STATE")
                 .forEach(each ->
                         claims.exempt.put("finding " + each, "CauseClaims checks its forms"));
-        Stream.of(
-                        "DENIED",
-                        "THROTTLED",
-                        "SAME_PARTITIONS",
-                        "CHOSE_PARTITIONS",
-                        "SIMILAR_TOPIC",
-                        "MISSING_TOPIC")
+        Stream.of("DENIED", "THROTTLED", "SIMILAR_TOPIC", "MISSING_TOPIC")
                 .forEach(each ->
                         claims.exempt.put(
                                 "finding " + each,

@@ -66,6 +66,7 @@ final class FreePlay implements AutoCloseable {
     final List<String> log = new CopyOnWriteArrayList<>();
 
     final SeenRun seen = new SeenRun();
+    final WireWitness wire = new WireWitness();
 
     /// The events up to the last look.
     final List<Event> all = new ArrayList<>();
@@ -94,6 +95,8 @@ final class FreePlay implements AutoCloseable {
         EventHub hub = new EventHub();
         events = hub.open(EVENTS_MAX);
         run = start.apply(hub);
+        run.cluster().captureBytes(wire::take);
+        run.cluster().keepFrames(true);
         run.cluster().awaitReady(Duration.ofMinutes(2));
         outside =
                 new Workload(run.cluster()::bootstrap, run.cluster().clientClock(), ofOutside::add);

@@ -4,11 +4,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -69,16 +71,21 @@ final class JavaMistakes implements AutoCloseable {
             case "fenced" -> fenced();
             case "nopoll" -> noPoll();
             case "poison" -> stuckAt(5);
-            case "last" -> stuckAt(9);
+
             case "seek" -> seekToEnd();
             case "huge" -> tooLargeForTheClient();
             case "chosen" -> choosePartition();
             case "partial" -> commitOnePartition();
             case "loop" -> seekBack();
-            case "once" -> pollOnce();
+
             case "rare" -> commitRarely();
-            case "rejoin" -> rejoin();
-            case "range" -> outOfRange();
+            case "rejoin" -> rejoin(4);
+            case "circle" -> rejoin(7);
+            case "late" -> holdUpRebalance();
+            case "topics" -> twoSubscriptions();
+            case "reset" -> resetOffsets();
+            case "keyless" -> withoutKey();
+            case "range", "deleted" -> outOfRange();
             case "grow" -> addPartitions();
             case "stale" -> staleMetadata();
             case "large" -> send(producer("shop"), 1, isWrong ? 30_000 : 100);
@@ -125,6 +132,7 @@ final class JavaMistakes implements AutoCloseable {
         var cook = consumer();
         read(cook);
         cook.commitSync();
+        send(producer("later"), 1, 5);
         if (!isWrong) {
             polling.add(cook);
         }
@@ -204,25 +212,13 @@ final class JavaMistakes implements AutoCloseable {
                 };
     }
 
-    private void pollOnce() {
-        send(producer("shop"), 10, 5);
-        var cook = consumer("enable.auto.commit", "false", "max.poll.records", "1");
-        for (int i = 0; i < (isWrong ? 1 : 10); i++) {
-            read(cook);
-        }
-        if (!isWrong) {
-            cook.commitSync();
-        }
-        cook.close(CloseOptions.timeout(Duration.ofMillis(100)));
-    }
-
     private void commitRarely() {
         send(producer("shop"), 3, 5);
         polling.add(consumer("auto.commit.interval.ms", isWrong ? "600000" : "500"));
     }
 
-    private void rejoin() {
-        send(producer("shop"), 4, 5);
+    private void rejoin(int records) {
+        send(producer("shop"), records, 5);
         var cook =
                 consumer(
                         "max.poll.records",
@@ -231,12 +227,69 @@ final class JavaMistakes implements AutoCloseable {
                         isWrong ? "1000" : "300000",
                         "heartbeat.interval.ms",
                         "200");
-        for (int i = 0; i < 4; i++) {
+        for (int i = 0; i < records; i++) {
             read(cook);
             // This is the program's slow work.
             new CompletableFuture<>().completeOnTimeout(i, 3, TimeUnit.SECONDS).join();
         }
         polling.add(cook);
+    }
+
+    /// The first member stops polling, and then a second one joins.
+    private void holdUpRebalance() {
+        send(producer("shop"), 1, 5);
+        var cook = consumer();
+        read(cook);
+        polling.addAll(isWrong ? List.of() : List.of(cook));
+        polling.add(consumer("client.id", name + "-second"));
+    }
+
+    /// Like the assignor of kafkajs, it gives out only the topics of one member.
+    public static final class OneSubscriptionAssignor extends RangeAssignor {
+        @Override
+        public GroupAssignment assign(Cluster cluster, GroupSubscription group) {
+            Map<String, Subscription> all = new TreeMap<>(group.groupSubscription());
+            List<String> topics = all.values().iterator().next().topics();
+            all.replaceAll((_, _) -> new Subscription(topics));
+            return super.assign(cluster, new GroupSubscription(all));
+        }
+    }
+
+    private void twoSubscriptions() throws Exception {
+        admin.createTopics(List.of(new NewTopic(name + "-more", 1, (short) 1))).all().get();
+        String assignor = (isWrong ? OneSubscriptionAssignor.class : RangeAssignor.class).getName();
+        send(producer("shop"), 1, 5);
+        var cook = consumer("partition.assignment.strategy", assignor);
+        read(cook);
+        var second =
+                consumer("partition.assignment.strategy", assignor, "client.id", name + "-second");
+        second.subscribe(List.of(name + "-more"));
+        polling.addAll(List.of(cook, second));
+    }
+
+    private void resetOffsets() throws Exception {
+        send(producer("shop"), 10, 5);
+        try (Admin tool = Admin.create(settings("tool"))) {
+            // Like Kafka's tool, it looks at the groups first.
+            tool.listGroups().all().get();
+            tool.alterConsumerGroupOffsets(
+                            name, Map.of(first, new OffsetAndMetadata(isWrong ? 10 : 0)))
+                    .all()
+                    .get();
+        }
+    }
+
+    private void withoutKey() throws Exception {
+        String topic = name + "-table";
+        admin.createTopics(
+                        List.of(
+                                new NewTopic(topic, 1, (short) 1)
+                                        .configs(Map.of("cleanup.policy", "compact"))))
+                .all()
+                .get();
+        var shop = producer("shop");
+        shop.send(new ProducerRecord<>(topic, isWrong ? null : "key", "tea"));
+        shop.flush();
     }
 
     private void outOfRange() throws Exception {

@@ -29,8 +29,9 @@ final class LastingHarms {
                     + " to |Kafka deleted| skipped | gave up on |Broker \\d+ (refused|answered) "),
         NO_LEADER("Nobody (leads|stores|can choose)|No working broker leads"),
         UNREAD(
-                "gets no records|cannot commit|have to wait|replicas of .* in sync|waits at"
-                        + " offset|falls behind|has not fetched|commit has stood");
+                "gets no records|cannot commit|cannot join|have to wait|replicas of .* in"
+                        + " sync|waits at offset|falls behind|has not fetched|commit stands|not"
+                        + " copied");
 
         private final String words;
 

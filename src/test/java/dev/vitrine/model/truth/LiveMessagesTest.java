@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.model.projection.news.ArrowText;
 import dev.vitrine.model.projection.news.NewsFeed;
 import dev.vitrine.model.projection.news.PhaseText;
+import dev.vitrine.model.projection.snapshot.Arrow;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Step;
 import dev.vitrine.model.projection.snapshot.PhaseDetail;
@@ -54,6 +55,48 @@ final class LiveMessagesTest {
                 .filter(isIt)
                 .toList()
                 .getLast();
+    }
+
+    /// An earlier version chose arrows by the kind of a phase. Such an arrow has no frame.
+    @Test
+    void onlyAnArrowWithItsOwnFramePassesOnTheWire() {
+        act("{'createTopic':{'name':'orders','replicas':[[2,1,3]]}}");
+        act("{'startProducer':{'name':'my-shop','topic':'orders','recordsPerSecond':3}}");
+        until(now -> now.partition("orders", 0).highWatermark() > 2);
+        act("kill 2");
+        until(now ->
+                now.partition("orders", 0).leader() != 2
+                        && now.partition("orders", 0).highWatermark() > 20);
+        List<Episode.Phase> phases =
+                untilEpisode(Episode.Kind.FAILOVER, Step.CLIENTS_FOLLOW).phases();
+
+        assertThat(phases)
+                .allSatisfy(each ->
+                        assertThat(play.wire.objections(each.arrows(), play.all)).isEmpty());
+        assertThat(phases.stream().flatMap(each -> each.arrows().stream()))
+                .hasSizeGreaterThan(3)
+                .allSatisfy(real -> {
+                    Arrow toAnother =
+                            new Arrow(
+                                    real.kind(),
+                                    real.api(),
+                                    real.from(),
+                                    new Subject.OfNode(9),
+                                    real.first(),
+                                    real.count(),
+                                    real.content());
+                    Arrow ofAnotherApi =
+                            new Arrow(
+                                    real.kind(),
+                                    "LeaveGroup",
+                                    real.from(),
+                                    real.to(),
+                                    real.first(),
+                                    real.count(),
+                                    real.content());
+                    assertThat(play.wire.objections(List.of(toAnother, ofAnotherApi), play.all))
+                            .hasSize(2);
+                });
     }
 
     private void act(String line) {

@@ -8,7 +8,6 @@ import dev.vitrine.classroom.exercise.ExamplePrograms;
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.live.ClusterConfig;
 import dev.vitrine.cluster.live.EventHub;
-import dev.vitrine.model.projection.finding.Advice;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.FindingLines;
 import dev.vitrine.model.projection.finding.Findings;
@@ -37,7 +36,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Real programs make the usual mistakes, all on one cluster. Each gets its finding, and its
-/// corrected twin gets neither that nor any problem.
+/// corrected twin gets neither that, nor any problem or advice. [FindingPairsTest] demands a pair
+/// for each finding about an outside client. `-Dprograms=REGEX` chooses some pairs.
 @Tag("slow")
 @Tag(Sweep.ONLY_WHOLE)
 final class MistakesTest {
@@ -47,24 +47,24 @@ final class MistakesTest {
     /// The program, its finding, and words that its line must have.
     private static final String PYTHON =
             """
-            latest   BEGAN_AT_END         passed over 10 records.*auto.offset.reset
-            rerun    ALL_COMMITTED        group.id
+            latest   OF_ACCOUNT           passed over 10 records.*auto.offset.reset
+            regroup  OF_ACCOUNT           another group before, regroup-wrong.*offset 3 .*7 before
+            rerun    OF_ACCOUNT           had committed everything.*group.id
             crowd    NO_PARTITION         2 members for 1 partition
-            half     SHARES_PARTITIONS    1 of 2 partitions.*group.id
             typo     SIMILAR_TOPIC        typo-wrongs,.*typo-wrong has records
             absent   MISSING_TOPIC        absent-wrong, which does not exist
             vanish   MEMBER_VANISHED      ends in [1-4][0-9] s.*session.timeout.ms.*close
-            nocommit NEVER_COMMITTED      enable.auto.commit
-            minusone COMMITS_ONE_BEHIND   up to offset 4.*[+] 1
+            nocommit OF_ACCOUNT           has no commit for.*enable.auto.commit
+            minusone OF_ACCOUNT           up to offset 4, and the commit stands at offset 4
             beyond   COMMIT_BEYOND_END    offset 50.*ends at 10
-            assign   SAME_PARTITIONS      assign.*subscribe
-            alone    CHOSE_PARTITIONS     alone-wrong-ann chose
+            assign   OF_ACCOUNT           have both fetched.*assign.*subscribe
             slow     LAG_GROWS            logs grew by [0-9]+, and its commits by [0-9]+
-            hot      HOT_PARTITION        60 of the 60
-            noflush  LEFT_WITHOUT_SENDING flush
-            hasty    NEVER_SENT           flush
-            hashes   KEY_SPLIT            murmur2_random
+            paused   LAG_GROWS            because paused-wrong-cook has not fetched.*resume
+            hot      HOT_PARTITION        60 of the 60.*the key “key0”
+            noflush  OF_ACCOUNT           left without sending.*flush
+            hashes   KEY_SPLIT            “k.”.*murmur2_random
             compact  OPEN_SEGMENT         segment.ms
+            minimum  SETTING_LIMITED      min.insync.replicas=2, but only 1 replica
             """;
 
     private static final String JAVA =
@@ -72,38 +72,53 @@ final class MistakesTest {
             open     HELD_BACK            offset 0.*of open-wrong is.*transaction.timeout.ms
             marker   LAG_OF_MARKERS       lag of 1
             fenced   FENCED               transactional.id
-            nopoll   NOT_FETCHING         poll
-            poison   COMMIT_STANDS        up to offset 9, .* at offset 5 .*fail again.*slow
-            seek     BEGAN_AT_END         a seek to the end
-            huge     LEFT_WITHOUT_SENDING failed inside the client
-            chosen   HOT_PARTITION        the program chooses the partition
-            last     COMMITS_ONE_BEHIND   has not finished it
-            partial  UNCOMMITTED          not committed any offset of .*-1 and .*-2
-            loop     FETCH_LOOP           offset 5 .* again and again
-            once     NEVER_COMMITTED      in a loop
-            rare     NEVER_COMMITTED      off or rare
+            nopoll   NO_PROGRESS          has not fetched.*poll
+            poison   NO_PROGRESS          up to offset 9, .* at offset 5
+            seek     OF_ACCOUNT           began at the end
+            huge     OF_ACCOUNT           left without sending
+            chosen   HOT_PARTITION        60 of the 60 offsets of its topic. \\[key
+            partial  OF_ACCOUNT           no commit for .*-1, .*-2
+            loop     NO_PROGRESS          offset 5 .* again [0-9]+ times in a row
+            rare     OF_ACCOUNT           has no commit for
             rejoin   REJOINS              max.poll.interval.ms
-            range    JUMPED               offset 2.*jumped to 6.*retention.ms.*auto.offset.reset
-            grow     KEY_MOVED            from 1 to 3 partitions
+            circle   REBALANCE_LOOP       max.poll.interval.ms
+            late     GROUP_WAITS          late-wrong-cook holds up a rebalance
+            topics   UNREAD_SUBSCRIPTION  subscribed to different topics
+            range    OF_ACCOUNT           offset 2.*was deleted.*jumped to 6.*auto.offset.reset
+            deleted  DELETED_UNREAD       deleted 4 records
+            reset    SKIPPED              skipped 10 records
+            grow     KEY_MOVED            “key.”.*from 1 to 3 partitions
             stale    NEW_PARTITIONS_EMPTY metadata.max.age.ms
+            keyless  REFUSED              INVALID_RECORD
             large    TOO_LARGE            max.message.bytes=20000
             rights   DENIED               the right Write
             quota    THROTTLED            quota of 2000 bytes a second.*producer_byte_rate = 2000
             """;
 
-    /// The advice that a program gets, and that its corrected twin follows.
-    static final Map<String, Advice> FOLLOWED =
-            Map.of(
-                    "typo",
-                    Advice.CORRECT_NAME,
-                    "hashes",
-                    Advice.SAME_PARTITIONER,
-                    "partial",
-                    Advice.COMMIT_EACH_PARTITION,
-                    "once",
-                    Advice.POLL_IN_LOOP);
+    /// The kinds of findings that have a pair of programs.
+    static Stream<Finding.Kind> kinds() {
+        return Stream.of(PYTHON, JAVA)
+                .flatMap(table -> mistakes(table).stream())
+                .map(Mistake::kind)
+                .distinct();
+    }
 
-    private record Mistake(String program, Finding.Kind kind, Pattern words) {}
+    private static List<Mistake> mistakes(String table) {
+        return table.lines()
+                .map(line -> line.split(" +", 3))
+                .map(row ->
+                        new Mistake(row[0], Finding.Kind.valueOf(row[1]), Pattern.compile(row[2])))
+                .toList();
+    }
+
+    private record Mistake(String program, Finding.Kind kind, Pattern words) {
+        /// The lines of an account share their kinds, so their words tell them apart.
+        boolean isLike(Finding found) {
+            return found.kind() == kind
+                    && (found.hints().lesson().isEmpty()
+                            || words.matcher(FindingLines.of(found)).find());
+        }
+    }
 
     private interface Program {
         /// Completes `done` after its work, and returns after [MistakesTest#end].
@@ -173,13 +188,8 @@ final class MistakesTest {
 
     private void check(String table, Program program) throws Exception {
         List<Mistake> all =
-                table.lines()
-                        .map(line -> line.split(" +", 3))
-                        .map(row ->
-                                new Mistake(
-                                        row[0],
-                                        Finding.Kind.valueOf(row[1]),
-                                        Pattern.compile(row[2])))
+                mistakes(table).stream()
+                        .filter(each -> each.program.matches(System.getProperty("programs", ".*")))
                         .toList();
         EventHub hub = new EventHub();
         ClusterConfig config =
@@ -244,7 +254,8 @@ final class MistakesTest {
                                         of(each.program + "-right")
                                                 .filter(found ->
                                                         found.isProblem()
-                                                                || found.kind() == each.kind))
+                                                                || !found.hints().advice().isEmpty()
+                                                                || each.isLike(found)))
                                 .map(FindingLines::of))
                 .as("warnings for corrected programs")
                 .isEmpty();
@@ -258,8 +269,6 @@ final class MistakesTest {
         return of(mistake.program + "-wrong")
                 .anyMatch(each ->
                         each.kind() == mistake.kind
-                                && Stream.ofNullable(FOLLOWED.get(mistake.program))
-                                        .allMatch(each.hints().advice()::contains)
                                 && mistake.words.matcher(FindingLines.of(each)).find());
     }
 }

@@ -50,15 +50,9 @@ final class OldRecordingsTest {
         assertThat(clients).isNotEmpty();
         assertThat(kinds)
                 .doesNotContain(
-                        Finding.Kind.BEGAN_AT_END,
-                        Finding.Kind.ALL_COMMITTED,
-                        Finding.Kind.NOT_FETCHING,
-                        Finding.Kind.NEVER_COMMITTED,
-                        Finding.Kind.COMMITS_ONE_BEHIND,
-                        Finding.Kind.CHOSE_PARTITIONS,
+                        Finding.Kind.OF_ACCOUNT,
+                        Finding.Kind.NO_PROGRESS,
                         Finding.Kind.HELD_BACK,
-                        Finding.Kind.KEY_SPLIT,
-                        Finding.Kind.NEVER_SENT,
-                        Finding.Kind.LEFT_WITHOUT_SENDING);
+                        Finding.Kind.KEY_SPLIT);
     }
 }

@@ -81,8 +81,11 @@ final class RawHistory {
     final Set<String> justRead = new HashSet<>();
 
     /// The offset after the last one that a broker has sent to a client, by partition, and then by
-    /// client id and connection.
+    /// client id and connection. For an outside client, the offset of its last fetch.
     private final Map<String, Map<Sender, Long>> fetchEnds = new HashMap<>();
+
+    /// The records of the newest answer to each client, by partition.
+    private final Map<String, Map<String, Integer>> newestAnswers = new HashMap<>();
 
     private record Sender(String clientId, int node, long connection) {}
 
@@ -244,9 +247,19 @@ final class RawHistory {
                         .computeIfAbsent(use.topic() + "-" + use.partition(), _ -> new HashMap<>())
                         .put(
                                 new Sender(answer.clientId(), answer.node(), answer.connection()),
-                                use.to());
+                                RandomStudent.isOutside(answer.clientId()) ? use.from() : use.to());
+                newestAnswers
+                        .computeIfAbsent(answer.clientId(), _ -> new HashMap<>())
+                        .put(use.topic() + "-" + use.partition(), use.records());
             }
         }
+    }
+
+    /// The records that a client was sent, and that no later fetch of it has followed.
+    long unconfirmed(String client) {
+        return newestAnswers.getOrDefault(client, Map.of()).values().stream()
+                .mapToLong(each -> each)
+                .sum();
     }
 
     /// Whether the last fetch of a client has ended at this offset. After a loss, the offset may be
@@ -335,6 +348,17 @@ final class RawHistory {
     /// [Witness#lately].
     boolean has(String regex) {
         return found.contains(regex) || (count(regex, 0) > 0 && found.add(regex));
+    }
+
+    /// The sum of the rates that the student has last given to each producer.
+    double recordsPerSecond() {
+        Pattern start =
+                Pattern.compile("did startProducer name (\\S+) .*recordsPerSecond ([\\d.]+)");
+        Map<String, Double> rates = new HashMap<>();
+        facts.stream()
+                .flatMap(each -> start.matcher(each.what).results())
+                .forEach(it -> rates.put(it.group(1), Double.valueOf(it.group(2))));
+        return rates.values().stream().mapToDouble(each -> each).sum();
     }
 
     /// Null unless the topic sets it.

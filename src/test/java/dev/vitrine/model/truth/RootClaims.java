@@ -10,6 +10,7 @@ import dev.vitrine.model.fault.LinkEnd;
 import dev.vitrine.support.text.Message;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// When the cause that a trouble names is so.
 final class RootClaims {
@@ -142,7 +143,7 @@ final class RootClaims {
                 KIND, "@ was stopped", (it, truth) -> truth.history.has(it.word(1) + " stopped"));
         claims.add(
                 KIND,
-                "most records ha(?:ve|d) the (?:same key|key @)",
+                "most records ha(?:ve|d) the (?:same key|key “@”)",
                 (it, truth) ->
                         truth.history.started.stream()
                                 .map(truth.sent::of)
@@ -186,14 +187,17 @@ final class RootClaims {
                         truth.isRebalancing(it.group()) && truth.running().contains(it.word(1)));
         claims.add(
                 KIND,
-                "@ need(?:s|ed) # ms for each record",
+                "(.*) need(?:s|ed)? # ms for each record",
                 (it, truth) ->
-                        truth.history.has(
-                                "did startConsumer name "
-                                        + it.word(1)
-                                        + " .*processingMs "
-                                        + it.word(2)
-                                        + "\\b.*"));
+                        Stream.of(it.word(1).split(", | and "))
+                                .filter(name -> !name.endsWith(" more"))
+                                .allMatch(name ->
+                                        truth.history.has(
+                                                "did startConsumer name "
+                                                        + name
+                                                        + " .*processingMs "
+                                                        + it.word(2)
+                                                        + "\\b.*")));
         claims.add(
                 KIND,
                 "@ never commit(?:s|ted them)",

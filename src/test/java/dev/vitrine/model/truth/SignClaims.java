@@ -592,7 +592,8 @@ final class SignClaims {
     /// A consumer fetches ahead of its work, and again after a rebalance.
     static boolean hasFetched(String client, long records, Witness truth) {
         return records <= truth.history.answered.getOrDefault(client, 0L)
-                && (records + 2 >= truth.consumed(client).records()
+                && (records + truth.history.unconfirmed(client) + 2
+                                >= truth.consumed(client).records()
                         || truth.history.has("fault.*|.* (killed|stopped|paused|failed)"));
     }
 }

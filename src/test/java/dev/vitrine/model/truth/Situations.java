@@ -267,6 +267,29 @@ heal
 ! The group kitchen falls behind, .*
 """),
                 Arguments.of(
+                        "lag-of-two",
+"""
+{'createTopic':{'name':'orders','replicas':[[1,2,3],[2,3,1],[3,1,2]]}}
+{'startConsumer':{'name':'cook2','topics':['orders'],'group':'kitchen','processingMs':400,'settings':{'max.poll.records':'1'}}}
+{'startConsumer':{'name':'cook1','topics':['orders'],'group':'kitchen','processingMs':400,'settings':{'max.poll.records':'1'}}}
+{'startProducer':{'name':'shop','topic':'orders','recordsPerSecond':10,'keys':['Gil','Ben','Ann','Kim','Max','Eve','Lea','Pia','Cem']}}
+? .*, because cook1 and cook2 need 400 ms for each record. The lag is \\d+ at cook.*10 records come in, and 5 go out.*
+10 s
+button Make cook1 faster
+"""),
+                Arguments.of(
+                        "keys-move",
+"""
+{'createTopic':{'name':'orders','replicas':[[1,2,3],[2,3,1]]}}
+{'startProducer':{'name':'shop','topic':'orders','recordsPerSecond':3,'keys':['Ann','Ben','Hal','Jo'],'settings':{'metadata.max.age.ms':'300000'}}}
+3 s
+{'createPartitions':{'topic':'orders','partitions':3}}
+= RESTART_PRODUCER
+follow
+? orders has records with the keys “.*” in two partitions. The topic grew from 2 to 3 .*
+! (this key was in orders-.|key moved|moved)
+"""),
+                Arguments.of(
                         "latest",
                         """
                         {'createTopic':{'name':'orders','replicas':[[2,1,3]]}}

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /// Something that the window says, in English.
 ///
-/// @param kind such as `finding BEGAN_AT_END`, `sentence`, `cause` or `sign LAG`
+/// @param kind such as `finding NO_LEADER`, `sentence`, `cause` or `sign LAG`
 /// @param about the things at which it stands
 /// @param atMs when the change happened that it reports; otherwise 0
 /// @param offsets of the records at which it stands

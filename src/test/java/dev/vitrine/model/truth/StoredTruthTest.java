@@ -130,8 +130,7 @@ final class StoredTruthTest {
                         "root|broker 1 lost its power before it had flushed them",
                         "finding READ_TWICE|kitchen read 2 records again",
                         "finding STUCK|2 records of shop are stuck",
-                        "finding BEGAN_AT_END|cook began at the end, and passed over 6"
-                                + " records.",
+                        "finding OF_ACCOUNT|cook began at the end, and passed over 6" + " records.",
                         "root|cook is gone",
                         "finding RECORDS_LOST|shop lost 2 records that a leader had"
                                 + " acknowledged.",

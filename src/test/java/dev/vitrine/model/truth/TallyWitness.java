@@ -173,7 +173,7 @@ final class TallyWitness {
                     accounts.stream()
                             .mapToLong(each -> each.count(ClientAccount.Count.FETCHED))
                             .sum();
-            if (fetched < truth.consumed(client).records()) {
+            if (fetched + truth.history.unconfirmed(client) < truth.consumed(client).records()) {
                 found.put(
                         client,
                         "%s has fetched %s, but processed %s"

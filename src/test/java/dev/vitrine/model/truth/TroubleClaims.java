@@ -103,7 +103,7 @@ final class TroubleClaims {
                 (it, truth) -> each(it, 1, truth, id -> id.leader() < 0));
         claims.add(
                 "finding FOLLOWER_DOWN",
-                "New records of (.*) have to wait",
+                "New records of (.*) (?:have to wait|are acknowledged, but not copied)",
                 (it, truth) ->
                         each(
                                 it,
@@ -152,11 +152,14 @@ final class TroubleClaims {
                                         new Statement(RootClaims.KIND, it.word(1), List.of()),
                                         truth)
                                 .isEmpty());
-        for (String kind : List.of("FETCH_LOOP", "UNCOMMITTED")) {
-            claims.exempt.put(
-                    "finding " + kind,
-                    "the random student does not cause it; a program of MistakesTest does");
-        }
+        claims.add(
+                "finding CANNOT_JOIN",
+                "@ cannot join the group @",
+                (it, truth) ->
+                        truth.members(it.word(2)).stream()
+                                        .noneMatch(each -> each.clientId().equals(it.word(1)))
+                                && CauseClaims.cannotStore(
+                                        truth.history.offsetsOf(it.word(2)), truth));
         claims.exempt.put("finding EARLIER_HARM", "it is checked as the kind of its trouble");
     }
 
@@ -312,7 +315,7 @@ final class TroubleClaims {
                                         log ->
                                                 log.lastStableOffset() <= it.number(2)
                                                         && it.number(2) < log.highWatermark()));
-        for (String kind : List.of("MEMBER_VANISHED", "UNREAD")) {
+        for (String kind : List.of("MEMBER_VANISHED", "UNREAD", "GROUP_WAITS")) {
 
             claims.add(
                     "finding " + kind,
@@ -386,7 +389,23 @@ final class TroubleClaims {
                 STEP,
                 "With acks=1 .*",
                 (it, truth) ->
-                        truth.history.has("did startProducer name " + it.client() + " .*acks 1.*"));
+                        truth.history.has(
+                                "did startProducer name "
+                                        + (it.statement().clients().isEmpty()
+                                                ? "\\S+"
+                                                : it.client())
+                                        + " .*acks 1.*"));
+        claims.add(
+                STEP,
+                "Each second, ([\\d.]+) records? comes? in, and ([\\d.]+) go(?:es)? out",
+                (it, truth) ->
+                        Double.parseDouble(it.word(2)) <= Double.parseDouble(it.word(1))
+                                && Double.parseDouble(it.word(1))
+                                        <= truth.history.recordsPerSecond() + 0.05);
+        claims.add(
+                STEP,
+                "The coordinator of this group is the leader of @",
+                (it, truth) -> truth.history.offsetsOf(it.group()).equals(it.word(1)));
         claims.add(
                 STEP,
                 "(?:The|Each) partition has only one replica, .*",
@@ -413,8 +432,8 @@ final class TroubleClaims {
                                                                         "read_committed"))));
         claims.skip(
                 STEP,
-                "(The group waits for it|In # s the logs grew|With earlier ones,|With those of"
-                        + " other causes,|The reason:|# records? ha(s|ve) no reader) .*",
+                "(The lag is|The group waits for it|In # s the logs grew|With earlier ones,|With"
+                        + " those of other causes,|The reason:|# records? ha(s|ve) no reader) .*",
                 "tests of the findings have these numbers");
         claims.skip(
                 STEP,

@@ -14,6 +14,7 @@ import dev.vitrine.model.projection.finding.Findings;
 import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.news.NewsFeed;
+import dev.vitrine.model.projection.snapshot.Arrow;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -38,6 +39,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +73,7 @@ final class TruthTest {
     private final FreePlay play = new FreePlay();
     private final Judge judge = new Judge(play.seen);
     private final List<Set<Statement>> said = new ArrayList<>();
+    private final Set<List<Arrow>> phases = new LinkedHashSet<>();
     private Screen.Picture picture = Screen.Picture.GRID;
 
     @AfterEach
@@ -324,6 +327,9 @@ final class TruthTest {
                                     String.join("\n", judge.objections()),
                                     String.join("\n", play.log)));
         }
+        assertThat(phases.stream().flatMap(each -> play.wire.objections(each, play.all).stream()))
+                .as("%s", play.log)
+                .isEmpty();
     }
 
     private Moment watch(long ms) {
@@ -332,6 +338,11 @@ final class TruthTest {
         do {
             now = play.after(LOOK_MS);
             said.add(judge.look(now, picture));
+            now.shown()
+                    .diagnostics()
+                    .episodes()
+                    .forEach(
+                            episode -> episode.phases().forEach(each -> phases.add(each.arrows())));
         } while (play.nowMs() < endMs);
         return now;
     }

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Builds the account of a client: a short report of its declared settings, its requests, their
-/// results and their times.
+/// Builds the account of a client: a short history of what its requests have changed, and then what
+/// is so now.
 public final class Account {
-    public static final int LINES_MAX = 14;
+    public static final int LINES_MAX = 20;
 
     /// More connections per node are unusual. A client needs one connection to bootstrap, one for
     /// its coordinator, and one or two for each broker.
@@ -38,18 +38,29 @@ public final class Account {
     /// Returns the lines of a client's account; the first line names the client. Empty if the
     /// client has never connected.
     public static List<AccountLine> of(Snapshot now, String client) {
+        return of(now, client, Remarks.of(now, client));
+    }
+
+    /// The account for a place that shows the client's remarks already.
+    public static List<AccountLine> withoutRemarks(Snapshot now, String client) {
+        return of(now, client, List.of());
+    }
+
+    private static List<AccountLine> of(Snapshot now, String client, List<Remark> remarks) {
         return now.usage()
                 .accounts()
                 .of(client)
-                .map(account -> lines(now, account))
+                .map(account -> lines(now, account, remarks))
                 .orElse(List.of());
     }
 
-    private static List<AccountLine> lines(Snapshot now, ClientAccount account) {
+    private static List<AccountLine> lines(
+            Snapshot now, ClientAccount account, List<Remark> remarks) {
         Library library = Library.of(now, account.name());
         TimeLines times = new TimeLines(now, account.times());
-        Stream<AccountLine> spelled =
+        Stream<AccountLine> present =
                 Stream.of(
+                                remarks.stream().map(Remark::line),
                                 times.present().stream(),
                                 new ConsumerLines(now, account).all().stream(),
                                 new ProducerLines(now, account).all().stream(),
@@ -57,12 +68,14 @@ public final class Account {
                                 settings(account, library),
                                 Stream.of(connections(now, account)))
                         .flatMap(each -> each)
-                        .map(line -> line.spelledFor(library));
+                        .sorted(Comparator.comparing(line -> !line.isUnusual()));
         return shortened(
-                Stream.concat(
+                Stream.of(
                                 Stream.of(heading(now, account), times.history()),
-                                Stream.concat(departures(account, library), spelled)
-                                        .sorted(Comparator.comparing(line -> !line.isUnusual())))
+                                new HistoryLines(now, library, account.changes()).all().stream(),
+                                present)
+                        .flatMap(each -> each)
+                        .map(line -> line.spelledFor(library))
                         .toList());
     }
 
@@ -112,19 +125,6 @@ public final class Account {
                                 : Message.EMPTY));
     }
 
-    private static Stream<AccountLine> departures(ClientAccount account, Library library) {
-        return account.departures().entrySet().stream()
-                .map(each -> {
-                    Departure why = Departure.of(each.getKey(), library);
-                    return new AccountLine(
-                            Message.of(
-                                    "Its membership ended %s {time|times}: %s.",
-                                    each.getValue(), why.reason()),
-                            why.setting().isEmpty() ? List.of() : List.of(why.setting()),
-                            !why.isUsual() || each.getValue() > 1);
-                });
-    }
-
     private static Stream<AccountLine> errors(ClientAccount account) {
         List<String> errors =
                 account.errors().entrySet().stream()
@@ -156,15 +156,11 @@ public final class Account {
         rest.remove("group.id");
         rest.remove("isolation.level");
         rest.keySet().removeIf(name -> library.spell(name).isEmpty());
-        boolean isUnusual =
-                account.values("acks").contains("0")
-                        || !List.of("1").containsAll(account.values("fetch.min.bytes"))
-                        || rest.values().stream().anyMatch(each -> each.size() > 1);
         return rest.isEmpty()
                 ? Stream.empty()
                 : Stream.of(
                         AccountLine.of(
-                                isUnusual,
+                                false,
                                 Message.of(
                                         "Its requests have %s.",
                                         rest.entrySet().stream()

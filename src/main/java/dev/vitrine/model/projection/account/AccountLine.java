@@ -19,17 +19,13 @@ public record AccountLine(Message text, List<String> settings, boolean isUnusual
         return new AccountLine(text, List.of(settings), isUnusual);
     }
 
-    /// Translates the settings and calls into the library's names, and drops those that the library
-    /// lacks.
+    /// An observation, followed by the rule that applies.
+    static AccountLine of(boolean isUnusual, Message text, KafkaRule rule) {
+        return new AccountLine(sentences(text, rule.text()), rule.settings(), isUnusual);
+    }
+
     AccountLine spelledFor(Library library) {
-        return new AccountLine(
-                text,
-                settings.stream()
-                        .map(library::spell)
-                        .filter(each -> !each.isEmpty())
-                        .distinct()
-                        .toList(),
-                isUnusual);
+        return new AccountLine(text, library.spell(settings), isUnusual);
     }
 
     /// The text, followed by the settings in brackets.
@@ -50,7 +46,9 @@ public record AccountLine(Message text, List<String> settings, boolean isUnusual
                                 items.size() > ITEMS_MAX ? ", … (" + items.size() + ")" : ""));
     }
 
-    static Message sentences(Message... all) {
-        return Message.join(" ", Stream.of(all).filter(each -> !each.isEmpty()).toList());
+    /// Joins the sentences that are not empty.
+    public static Message sentences(Message... all) {
+        List<Message> parts = Stream.of(all).filter(each -> !each.isEmpty()).toList();
+        return parts.size() == 1 ? parts.getFirst() : Message.join(" ", parts);
     }
 }

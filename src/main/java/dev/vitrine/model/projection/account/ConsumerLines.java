@@ -1,34 +1,25 @@
 package dev.vitrine.model.projection.account;
 
-import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
+import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Tally;
 import dev.vitrine.support.text.Message;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Builds the lines of an account about a client's fetches and commits.
 record ConsumerLines(Snapshot now, ClientAccount account) {
-    /// From this number of commits on, one commit per record counts as unusual.
-    private static final int HABIT_MIN = 20;
-
     List<AccountLine> all() {
         List<AccountLine> lines = new ArrayList<>();
-        account.tallies().keySet().stream()
-                .filter(id -> fetchedAgain(id) > 0)
-                .max(Comparator.comparingLong(this::fetchedAgain))
-                .flatMap(this::wentBack)
-                .ifPresent(lines::add);
-        if (!account.subscribed().isEmpty()) {
-            lines.add(subscription());
-        }
+        ownership().ifPresent(lines::add);
         if (account.count(Count.FETCHES) > 0) {
             lines.add(fetched());
         }
@@ -45,81 +36,68 @@ record ConsumerLines(Snapshot now, ClientAccount account) {
         return lines;
     }
 
-    private long fetchedAgain(TopicPartition id) {
-        return account.tallies().getOrDefault(id, Tally.NOTHING).fetchedAgain();
-    }
-
-    private Optional<AccountLine> wentBack(TopicPartition id) {
-        return Optional.ofNullable(account.tallies().get(id))
-                .map(Tally::repeats)
-                .map(repeats ->
-                        AccountLine.of(
-                                true,
-                                Message.of(
-                                        "It went back in %s %s {time|times}, last to offset %s, and"
-                                                + " fetched records again.",
-                                        id, repeats.times(), repeats.offset()),
-                                "commit()",
-                                "seek()"));
-    }
-
-    private AccountLine subscription() {
-        String topics = AccountLine.listed(account.subscribed());
-        long changes = account.count(Count.ASSIGNMENTS) - 1;
-        return AccountLine.of(
-                !account.subscribedEarlier().isEmpty()
-                        || !account.assigned().stream()
-                                .map(TopicPartition::topic)
-                                .distinct()
-                                .toList()
-                                .equals(account.subscribed()),
-                AccountLine.sentences(
-                        account.assigned().isEmpty()
-                                ? Message.of("It subscribed to %s, and has no partition.", topics)
-                                : Message.of(
-                                        "It subscribed to %s, and was last given %s.",
-                                        topics, AccountLine.listed(account.assigned())),
-                        account.subscribedEarlier().isEmpty()
-                                ? Message.EMPTY
-                                : Message.of(
-                                        "Only an earlier subscription had %s.",
-                                        AccountLine.listed(account.subscribedEarlier())),
-                        changes > 0
-                                ? Message.of("Its partitions changed %s {time|times}.", changes)
-                                : Message.EMPTY),
-                "subscribe()",
-                "group.id");
+    /// The line on the consumer's place in its group; empty after it has left, and without a group.
+    private Optional<AccountLine> ownership() {
+        ClientActivity client = now.usage().clients().get(account.name());
+        GroupView group = client == null || client.hasLeft() ? null : now.group(client.group());
+        if (client != null
+                && !client.hasLeft()
+                && !client.group().isEmpty()
+                && client.choosesPartitions()) {
+            return Optional.of(
+                    AccountLine.of(
+                            false,
+                            Message.of(
+                                    "It chose its partitions itself, and is no member of its"
+                                            + " group."),
+                            KafkaRule.ONLY_MEMBERS));
+        }
+        if (group == null
+                || group.isShared()
+                || group.members().stream()
+                        .noneMatch(each -> each.clientId().equals(account.name()))) {
+            return Optional.empty();
+        }
+        Map<Boolean, Integer> owned =
+                group.members().stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        each -> each.clientId().equals(account.name()),
+                                        Collectors.summingInt(each -> each.assignment().size())));
+        int own = owned.getOrDefault(true, 0);
+        return Optional.of(
+                AccountLine.of(
+                        false,
+                        Message.of(
+                                "It has %s of the %s {partition|partitions} that its group has"
+                                        + " shared out.",
+                                own, own + owned.getOrDefault(false, 0)),
+                        "group.id"));
     }
 
     private AccountLine fetched() {
-        long records = account.count(Count.FETCHED);
+        long again = account.tallies().values().stream().mapToLong(Tally::fetchedAgain).sum();
+        long untaken =
+                account.tallies().values().stream()
+                        .flatMap(each -> Stream.ofNullable(each.reads()))
+                        .mapToLong(Tally.Reads::untaken)
+                        .sum();
         return AccountLine.of(
-                records == 0,
+                false,
                 AccountLine.sentences(
                         Message.of(
                                 "It fetched %s {record|records} in %s {request|requests}.",
-                                records, account.count(Count.FETCHES)),
-                        account.fetched().isEmpty()
+                                account.count(Count.FETCHED), account.count(Count.FETCHES)),
+                        again == 0
+                                ? Message.EMPTY
+                                : Message.of("It had fetched %s of them before.", again),
+                        untaken == 0
                                 ? Message.EMPTY
                                 : Message.of(
-                                        "Its first and its next offset: %s.",
-                                        AccountLine.listed(
-                                                account.fetched().entrySet().stream()
-                                                        .flatMap(each ->
-                                                                Stream.ofNullable(
-                                                                                each.getValue()
-                                                                                        .reads())
-                                                                        .map(reads ->
-                                                                                each.getKey()
-                                                                                        + " "
-                                                                                        + reads
-                                                                                                .first()
-                                                                                        + " -> "
-                                                                                        + reads
-                                                                                                .next()))
-                                                        .toList()))),
-                account.count(Count.ASSIGNMENTS) == 0 ? "assign()" : "poll()",
-                "auto.offset.reset");
+                                        "The last answers had %s more, and no request shows that it"
+                                                + " took them.",
+                                        untaken)),
+                "poll()");
     }
 
     private AccountLine delay() {
@@ -150,17 +128,6 @@ record ConsumerLines(Snapshot now, ClientAccount account) {
 
     private AccountLine commits() {
         long commits = account.count(Count.COMMITS);
-        long records = account.count(Count.FETCHED);
-        List<String> offsets =
-                account.tallies().entrySet().stream()
-                        .filter(each -> each.getValue().committed() != Tally.NO_COMMIT)
-                        .map(each -> each.getKey() + " " + each.getValue().committed())
-                        .toList();
-        List<TopicPartition> lacking =
-                account.tallies().entrySet().stream()
-                        .filter(each -> each.getValue().lacksCommit())
-                        .map(Map.Entry::getKey)
-                        .toList();
         Message habit =
                 commits == 0
                         ? Message.of("No commit of it was stored.")
@@ -170,19 +137,6 @@ record ConsumerLines(Snapshot now, ClientAccount account) {
                                         "It committed %s times, on average every %s ms.",
                                         commits,
                                         account.count(Count.COMMIT_SPAN_MS) / (commits - 1));
-        return AccountLine.of(
-                records > 0 && (!lacking.isEmpty() || (commits >= HABIT_MIN && commits == records)),
-                AccountLine.sentences(
-                        habit,
-                        offsets.isEmpty()
-                                ? Message.EMPTY
-                                : Message.of(
-                                        "The committed offsets: %s.", AccountLine.listed(offsets)),
-                        offsets.isEmpty() || lacking.isEmpty()
-                                ? Message.EMPTY
-                                : Message.of(
-                                        "There is no commit for %s.", AccountLine.listed(lacking))),
-                "enable.auto.commit",
-                "commit()");
+        return AccountLine.of(false, habit, "enable.auto.commit", "commit()");
     }
 }

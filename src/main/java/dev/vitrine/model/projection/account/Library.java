@@ -4,6 +4,7 @@ import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.NumberedName;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -127,14 +128,13 @@ public enum Library {
         return spellings.getOrDefault(name, isPython ? name.replace('.', '_') : name);
     }
 
+    /// The names that this library has for some settings and calls.
+    public List<String> spell(List<String> names) {
+        return names.stream().map(this::spell).filter(each -> !each.isEmpty()).distinct().toList();
+    }
+
     /// The setting for how long a rebalance waits for a member.
     public String rebalanceTimeout() {
         return this == AIOKAFKA ? "rebalance_timeout_ms" : spell(POLL_INTERVAL);
-    }
-
-    /// Whether programs with this library poll for records in a loop. Such a consumer leaves its
-    /// group by itself if the program does not poll in time.
-    public boolean polls() {
-        return this != KAFKAJS && this != PLATFORMATIC;
     }
 }

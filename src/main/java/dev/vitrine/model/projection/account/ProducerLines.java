@@ -14,10 +14,9 @@ import java.util.stream.Stream;
 
 /// Builds the lines of an account about a client's produce requests and transactions.
 record ProducerLines(Snapshot now, ClientAccount account) {
-    /// The minimum number of requests or records for calling a pattern unusual.
+    /// The minimum number of records for calling a pattern unusual.
     private static final int HABIT_MIN = 20;
 
-    private static final double MOST = 0.8;
     private static final long OLD_MS = 1_000;
 
     List<AccountLine> all() {
@@ -70,23 +69,7 @@ record ProducerLines(Snapshot now, ClientAccount account) {
                                 records)
                         : Message.of(
                                 "It wrote %s records in %s {request|requests}.", records, requests);
-        boolean waits =
-                records == requests
-                        && requests >= HABIT_MIN
-                        && account.count(Count.AFTER_ANSWER) >= MOST * account.count(Count.AGES)
-                        && account.count(Count.AGES) > 0
-                        && !account.values("acks").contains("0");
-        return waits
-                ? AccountLine.of(
-                        true,
-                        AccountLine.sentences(
-                                sent,
-                                Message.of(
-                                        "Most were made just after the answer before: it waits for"
-                                                + " each answer, or gets its records one by one.")),
-                        "flush()",
-                        "send()")
-                : AccountLine.of(false, sent, "linger.ms", "batch.size");
+        return AccountLine.of(false, sent, "linger.ms", "batch.size", "flush()");
     }
 
     private AccountLine age() {
@@ -112,9 +95,8 @@ record ProducerLines(Snapshot now, ClientAccount account) {
                         AccountLine.sentences(
                                 ages,
                                 Message.of(
-                                        "They waited in the producer, or were given old timestamps."
-                                                + " Only its callback shows records that expired"
-                                                + " there.")),
+                                        "A broker never sees a record that expires in the"
+                                                + " producer.")),
                         "delivery.timeout.ms",
                         "batch.size",
                         "linger.ms",
@@ -122,7 +104,7 @@ record ProducerLines(Snapshot now, ClientAccount account) {
     }
 
     private AccountLine partitionsLine() {
-        long keys = account.count(Count.KEYS);
+
         int partitions =
                 Math.max(
                         account.written().size(),
@@ -147,17 +129,26 @@ record ProducerLines(Snapshot now, ClientAccount account) {
                                                                 + each.getValue().stored()
                                                                 + ")")
                                                 .toList())),
-                        keys == 0
-                                ? Message.of("A sample of them has no key.")
-                                : keys >= ClientAccount.KEYS_MAX
-                                        ? Message.of(
-                                                "A sample of them has at least %s keys.",
-                                                ClientAccount.KEYS_MAX)
-                                        : Message.of(
-                                                "A sample of them has %s {key|different keys}.",
-                                                keys)),
+                        keys()),
                 "key",
                 "partitioner");
+    }
+
+    private Message keys() {
+        long keys = account.count(Count.KEYS);
+        if (keys == 0) {
+            return Message.of("A sample of them has no key.");
+        }
+        if (keys >= ClientAccount.KEYS_MAX) {
+            return Message.of("A sample of them has at least %s keys.", ClientAccount.KEYS_MAX);
+        }
+        return account.keys().isEmpty()
+                ? Message.of("A sample of them has %s {key|different keys}.", keys)
+                : Message.of(
+                        "A sample of them has %s {key|different keys}: %s.",
+                        keys,
+                        AccountLine.listed(
+                                account.keys().stream().map(each -> "“" + each + "”").toList()));
     }
 
     private AccountLine transactions() {

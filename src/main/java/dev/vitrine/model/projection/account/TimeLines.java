@@ -135,7 +135,7 @@ record TimeLines(Snapshot now, ClientTimes times) {
                                         since(lastMs))
                                 : Message.of("It has not fetched for %s.", since(lastMs)),
                         "poll()",
-                        times.heartbeatAtMs() == NEVER ? "" : "max.poll.interval.ms"));
+                        "resume()"));
     }
 
     /// Whether the activity at `atMs` was long enough ago to count as stopped. False if requests

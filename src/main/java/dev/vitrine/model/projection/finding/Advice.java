@@ -1,6 +1,5 @@
 package dev.vitrine.model.projection.finding;
 
-import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.support.text.Message;
 
@@ -25,13 +24,8 @@ public enum Advice {
     /// This constant and the next have a button, but no sentence.
     READ_FROM_START,
     RESTART_PRODUCER,
-    NEW_GROUP,
     RESET_OFFSETS,
-    COMMIT_EACH_PARTITION,
-    POLL_IN_LOOP,
-    SAME_PARTITIONER,
-    REASSIGN,
-    CORRECT_NAME;
+    REASSIGN;
 
     /// The advice that removes a cause.
     static List<Advice> against(Cause cause) {
@@ -41,14 +35,20 @@ public enum Advice {
             case CLIENT_GONE -> List.of(RESTART_CLIENT);
             case CLIENT_PAUSED -> List.of(RESUME_CLIENT);
             case OPEN_TRANSACTION -> List.of(COMMIT_TRANSACTION);
-            case CLIENT_SLOW, HOT_KEY, MEMBER_LATE, NEW_PARTITION, QUOTA, SETTING, PAST ->
+            case CLIENT_SLOW,
+                    CLIENT_STANDS,
+                    HOT_KEY,
+                    MEMBER_LATE,
+                    NEW_PARTITION,
+                    QUOTA,
+                    SETTING,
+                    PAST ->
                     List.of();
         };
     }
 
-    /// The advice as a sentence, with the names of the client's library; empty if there is only a
-    /// button.
-    Message text(Library library) {
+    /// The advice as a sentence; empty if there is only a button.
+    Message text() {
         return switch (this) {
             case REPAIR,
                     RESTART_CLIENT,
@@ -64,24 +64,12 @@ public enum Advice {
             case MORE_PARTITIONS -> Message.of("More members need more partitions.");
             case ACKS_ALL -> Message.of("acks=all waits for the copies.");
             case IDEMPOTENCE ->
-                    library.spell("enable.idempotence").isEmpty()
-                            ? Message.EMPTY
-                            : Message.of(
-                                    "With %s=true, a broker stores each record only once.",
-                                    library.spell("enable.idempotence"));
+                    Message.of(
+                            "For an idempotent producer, a broker stores each record only once.");
             case READ_COMMITTED ->
                     Message.of("A consumer with isolation.level=read_committed gets none of them.");
-            case NEW_GROUP ->
-                    Message.of(
-                            "To get all records, take a new %s with %s.",
-                            library.spell("group.id"), library.spell("auto.offset.reset=earliest"));
             case RESET_OFFSETS -> Message.of("Reset the group's offsets.");
-            case COMMIT_EACH_PARTITION -> Message.of("Commit an offset for each partition.");
-            case POLL_IN_LOOP -> Message.of("Call %s in a loop.", library.spell("poll()"));
-            case SAME_PARTITIONER ->
-                    Message.of("With partitioner=murmur2_random, librdkafka does as Java does.");
             case REASSIGN -> Message.of("Reassign a partition to it.");
-            case CORRECT_NAME -> Message.of("Check the name. Each letter counts, also its case.");
         };
     }
 }

@@ -1,6 +1,5 @@
 package dev.vitrine.model.projection.finding;
 
-import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -49,7 +48,7 @@ record BrokerFindings(Snapshot now, List<Trouble> troubles) {
                                         fault.text()))
                         .alsoAbout(fault.subjects().stream())
                         .alsoAbout(Stream.of(new Subject.OfCluster()));
-        return fault.repairs().isEmpty() ? found : found.advising(Advice.REPAIR, Library.OTHER);
+        return fault.repairs().isEmpty() ? found : found.advising(Advice.REPAIR);
     }
 
     private Optional<Finding> of(NodeView node, List<PartitionView> partitions) {
@@ -71,7 +70,7 @@ record BrokerFindings(Snapshot now, List<Trouble> troubles) {
                             .decidedBy(
                                     "kafka-reassign-partitions",
                                     Message.of("Kafka does not move replicas by itself."))
-                            .advising(Advice.REASSIGN, Library.OTHER));
+                            .advising(Advice.REASSIGN));
         }
         List<PartitionView> preferred =
                 partitions.stream()
@@ -97,7 +96,7 @@ record BrokerFindings(Snapshot now, List<Trouble> troubles) {
                                                 "It leads after a preferred election."
                                                         + " kafka-leader-election starts one at"
                                                         + " once."))
-                                .advising(Advice.LEAD_AGAIN, Library.OTHER));
+                                .advising(Advice.LEAD_AGAIN));
     }
 
     /// Reports the outside programs that are connected to a paused broker. The broker reads no

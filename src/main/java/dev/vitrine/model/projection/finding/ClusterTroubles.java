@@ -1,8 +1,12 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.model.projection.account.AccountLine;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.fold.OffsetsTopic;
 import dev.vitrine.model.projection.fold.SettingsFold;
 import dev.vitrine.model.projection.snapshot.Cause;
+import dev.vitrine.model.projection.snapshot.ClientActivity;
+import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
@@ -57,7 +61,9 @@ record ClusterTroubles(Snapshot now, Waits waits) {
                                         each -> lacksReplicas(each) && !hasTooFew(each),
                                         waits.partitions()::whyOutOfSync)
                                 .flatMap(each -> fewerInSync(each).stream()),
-                        now.groups().stream().flatMap(group -> noCoordinator(group).stream()))
+                        now.groups().stream().flatMap(group -> noCoordinator(group).stream()),
+                        now.usage().clients().values().stream()
+                                .flatMap(client -> cannotJoin(client).stream()))
                 .flatMap(each -> each);
     }
 
@@ -160,7 +166,7 @@ record ClusterTroubles(Snapshot now, Waits waits) {
         int node = them.first().replicas().getFirst();
         return found.explained(
                 Trouble.REPLICATION_FACTOR,
-                Hints.sentences(
+                AccountLine.sentences(
                         Message.of(
                                 "{1$The|Each} partition has only one replica, so no other broker"
                                         + " can take over.",
@@ -177,13 +183,26 @@ record ClusterTroubles(Snapshot now, Waits waits) {
     }
 
     private Trouble followerDown(Affected them) {
-        return them.trouble(
-                        Kind.FOLLOWER_DOWN,
-                        Message.of("New records of %s have to wait", them.names(now)))
-                .explained(
-                        "",
-                        Message.of(
-                                "A follower does not copy them, but it still counts as in sync."));
+        boolean isAcknowledged =
+                now.clients().stream()
+                        .filter(each -> each.isHere() && each.acks().equals("1"))
+                        .flatMap(each -> waits.producers().written(each).stream())
+                        .map(PartitionView::id)
+                        .anyMatch(
+                                them.partitions().stream().map(PartitionView::id).toList()
+                                        ::contains);
+        Message harm =
+                Message.of(
+                        isAcknowledged
+                                ? "New records of %s are acknowledged, but not copied"
+                                : "New records of %s have to wait",
+                        them.names(now));
+        Message step =
+                Message.of(
+                        isAcknowledged
+                                ? "With acks=1 a broker answers before any other has a copy."
+                                : "A follower does not copy them, but it still counts as in sync.");
+        return them.trouble(Kind.FOLLOWER_DOWN, harm).explained(isAcknowledged ? "acks" : "", step);
     }
 
     private boolean lacksReplicas(PartitionView partition) {
@@ -238,6 +257,33 @@ record ClusterTroubles(Snapshot now, Waits waits) {
                         "Only %s of %s replicas of %s {1$is|are} in sync",
                         inSync, replicas, them.names(now))
                 : Message.of("Some replicas of %s are not in sync", them.names(now));
+    }
+
+    /// The trouble of a consumer whose group has no coordinator. Such a group may not exist yet.
+    private Optional<Trouble> cannotJoin(ClientActivity client) {
+        String group = client.group();
+        boolean isMember =
+                Stream.ofNullable(now.group(group))
+                        .flatMap(each -> each.members().stream())
+                        .anyMatch(each -> each.clientId().equals(client.name()));
+        boolean tries = !group.isEmpty() && !client.hasLeft() && client.readings().isEmpty();
+        List<Wait> reasons = tries && !isMember ? waits.groups().ofCoordinator(group) : List.of();
+        if (reasons.isEmpty() || now.atMs() - client.sinceMs() < RecordTotals.STUCK_MS) {
+            return Optional.empty();
+        }
+        PartitionView offsets = waits.partitions().coordinating(OffsetsTopic.NAME, group);
+        Message harm = Message.of("%s cannot join the group %s", client.name(), group);
+        Message step =
+                offsets == null
+                        ? Message.of("A group has no coordinator before __consumer_offsets exists.")
+                        : Message.of(
+                                "The coordinator of this group is the leader of %s.", offsets.id());
+        Stream<Subject> about =
+                Stream.of(new Subject.OfClient(client.name()), new Subject.OfGroup(group));
+        return Optional.of(
+                Trouble.of(Kind.CANNOT_JOIN, harm, about)
+                        .because(Causes.in(now, reasons).orElse(null), reasons)
+                        .explained("", step));
     }
 
     private Optional<Trouble> noCoordinator(GroupView group) {

@@ -1,5 +1,6 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.model.projection.account.AccountLine;
 import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.Cause;
@@ -49,7 +50,7 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                                         ? withTotal(it, total.records())
                                         : it.explained(
                                                 it.setting(),
-                                                Hints.sentences(
+                                                AccountLine.sentences(
                                                         it.step(),
                                                         Message.of(
                                                                 "With those of other causes, that"
@@ -71,7 +72,7 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
     static Trouble withTotal(Trouble trouble, long records) {
         return trouble.explained(
                 trouble.setting(),
-                Hints.sentences(
+                AccountLine.sentences(
                         trouble.step(), Message.of("With earlier ones, that makes %s.", records)));
     }
 
@@ -191,7 +192,7 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                         Message.of(
                                 "Its records were stored, but it did not hear that in time, and"
                                         + " sent them again."))
-                .advising(Advice.IDEMPOTENCE, library);
+                .advising(Advice.IDEMPOTENCE);
     }
 
     private static Trouble explained(Trouble found, Total total) {
@@ -265,8 +266,7 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
                                         ? "it read with read_uncommitted"
                                         : "it reads with read_uncommitted"));
         return spared.isEmpty()
-                ? caused.explained("isolation.level", Message.EMPTY)
-                        .advising(Advice.READ_COMMITTED, Library.OTHER)
+                ? caused.explained("isolation.level", Message.EMPTY).advising(Advice.READ_COMMITTED)
                 : caused.explained(
                         "isolation.level",
                         Message.of(

@@ -82,26 +82,27 @@ record Descriptions(Snapshot now) {
     }
 
     private Stream<Finding> topic(Snapshot.TopicView topic, Subject about) {
-        List<String> writers =
+        List<ClientView> present =
                 now.clients().stream()
+                        .filter(each -> each.isHere() || now.usage().mayRun(each.name()))
+                        .toList();
+        List<String> writers =
+                present.stream()
                         .filter(each -> each.writes().contains(topic.name()))
                         .map(ClientView::name)
                         .toList();
         List<String> readers =
-                Stream.concat(
-                                now.groups().stream()
-                                        .filter(group ->
-                                                group.lags().stream()
-                                                        .anyMatch(each ->
-                                                                each.id()
-                                                                        .topic()
-                                                                        .equals(topic.name())))
-                                        .map(GroupView::name),
-                                now.clients().stream()
-                                        .filter(each ->
-                                                each.group().isEmpty()
-                                                        && each.reads().contains(topic.name()))
-                                        .map(ClientView::name))
+                present.stream()
+                        .filter(each ->
+                                each.inApp()
+                                        ? each.reads().contains(topic.name())
+                                        : now.usage()
+                                                .accounts()
+                                                .of(each.name())
+                                                .filter(its -> its.reads(topic.name()))
+                                                .isPresent())
+                        .map(each -> each.group().isEmpty() ? each.name() : each.group())
+                        .distinct()
                         .toList();
         Message none = Message.of("none");
         return Stream.of(

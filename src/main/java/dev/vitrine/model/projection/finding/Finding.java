@@ -1,7 +1,7 @@
 package dev.vitrine.model.projection.finding;
 
 import dev.vitrine.engine.event.TopicPartition;
-import dev.vitrine.model.projection.account.Library;
+import dev.vitrine.model.projection.account.Remark;
 import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.wait.Wait;
@@ -63,23 +63,23 @@ public record Finding(
         /// An outside producer cannot write. Vitrine cannot see whether it has records that wait.
         CANNOT_WRITE(Level.PROBLEM, ""),
         NO_COORDINATOR(Level.PROBLEM, ""),
+        CANNOT_JOIN(Level.PROBLEM, ""),
         MEMBER_VANISHED(Level.PROBLEM, "members-that-stay"),
         UNREAD(Level.PROBLEM, "lag-grows"),
+        /// Kafka lets a group wait for an outside program that keeps its rules.
+        GROUP_WAITS(Level.REMARK, "members-that-stay"),
         REJOINS(Level.PROBLEM, "members-that-stay"),
         REBALANCE_LOOP(Level.PROBLEM, "rebalance"),
-        LEFT_WITHOUT_SENDING(Level.PROBLEM, "batching"),
-        JUMPED(Level.PROBLEM, "retention"),
-        FETCH_LOOP(Level.PROBLEM, "bad-record"),
         STORED_TWICE(Level.PROBLEM, "numbered-batches"),
-        UNCOMMITTED(Level.REMARK, "commit-before-or-after"),
         COMMIT_BEYOND_END(Level.PROBLEM, "read-again"),
         UNREAD_SUBSCRIPTION(Level.PROBLEM, "four-cooks"),
-        SAME_PARTITIONS(Level.PROBLEM, "four-cooks"),
         READ_ABORTED(Level.REMARK, "open-transaction"),
         READ_TWICE(Level.REMARK, "commit-before-or-after"),
         HELD_BACK(Level.REMARK, "open-transaction"),
         LAG_GROWS(Level.PROBLEM, "lag-grows"),
         SEEN_UNHEALTHY(Level.PROBLEM, ""),
+        /// A line of a client's account that says where it stands still. See [Remark].
+        NO_PROGRESS(Level.REMARK, ""),
         FEWER_IN_SYNC(Level.REMARK, "kill-the-leader"),
         /// A fault of the network that harms nothing so far.
         LINK_FAULT(Level.REMARK, ""),
@@ -89,18 +89,15 @@ public record Finding(
         SEEN_MOVING(Level.REMARK, "moving-partitions"),
         SIMILAR_TOPIC(Level.REMARK, "mistyped-topic"),
         MISSING_TOPIC(Level.REMARK, "mistyped-topic"),
-        NEVER_SENT(Level.REMARK, "batching"),
-        BEGAN_AT_END(Level.REMARK, "no-records"),
-        ALL_COMMITTED(Level.REMARK, "read-again"),
+        /// A line of a client's account. See [Remark].
+        OF_ACCOUNT(Level.REMARK, ""),
         NO_PARTITION(Level.REMARK, "four-cooks"),
-        COMMIT_STANDS(Level.REMARK, "bad-record"),
-        NOT_FETCHING(Level.REMARK, "lag-grows"),
-        COMMITS_ONE_BEHIND(Level.REMARK, "commit-before-or-after"),
-        NEVER_COMMITTED(Level.REMARK, "commit-before-or-after"),
         KEY_MOVED(Level.REMARK, "more-partitions"),
         KEY_SPLIT(Level.REMARK, "same-key"),
         NEW_PARTITIONS_EMPTY(Level.REMARK, "stale-metadata"),
         HOT_PARTITION(Level.REMARK, "hot-key"),
+        /// A setting does not act as it reads.
+        SETTING_LIMITED(Level.REMARK, ""),
         OPEN_SEGMENT(Level.REMARK, "compaction"),
         NO_REPLICAS(Level.REMARK, "moving-partitions"),
         PAUSED(Level.REMARK, "lag-grows"),
@@ -109,10 +106,7 @@ public record Finding(
         /// The remaining harm of a trouble that has ended.
         EARLIER_HARM(Level.DETAIL, ""),
         RECORDS_FAILED(Level.DETAIL, ""),
-        ASKED_AND_LEFT(Level.DETAIL, "batching"),
         NOT_LEADING(Level.DETAIL, "rolling-restart"),
-        SHARES_PARTITIONS(Level.DETAIL, "four-cooks"),
-        CHOSE_PARTITIONS(Level.DETAIL, "four-cooks"),
         LAG_OF_MARKERS(Level.DETAIL, "open-transaction"),
         WAITS(Level.DETAIL, ""),
         STATE(Level.DETAIL, "");
@@ -139,7 +133,7 @@ public record Finding(
         return new Finding(kind, List.of(subjects), evidence, Hints.NONE, sinceMs, List.of(), null);
     }
 
-    private Finding with(Hints other) {
+    Finding with(Hints other) {
         return new Finding(kind, subjects, evidence, other, sinceMs, causes, trouble);
     }
 
@@ -147,33 +141,21 @@ public record Finding(
         return with(hints.explained(name, how));
     }
 
-    /// Adds the possible causes, for a finding whose cause a broker cannot see.
-    ///
-    /// @param name the related setting or call; empty for none
-    Finding guessing(String name, Message causesThatFit) {
-        return with(hints.explained(name, hints.step()).guessing(causesThatFit));
+    Finding advising(Advice advice) {
+        return with(hints.advising(advice));
     }
 
-    Finding advising(Advice advice, Library library) {
-        return with(hints.advising(advice, library));
+    Finding advisingIf(boolean isDue, Advice advice) {
+        return isDue ? advising(advice) : this;
     }
 
     Finding because(List<? extends Wait> why) {
         return new Finding(kind, subjects, evidence, hints, sinceMs, List.copyOf(why), trouble);
     }
 
-    Finding pointingAt(RecordAt place) {
-        return with(hints.pointingAt(place));
-    }
-
     /// The second line below the stage; may be empty.
     public Message secondLine() {
         return hints.step();
-    }
-
-    /// The second line followed by the possible causes, for *Why?*.
-    public Message details() {
-        return Hints.sentences(hints.step(), hints.guess());
     }
 
     public String setting() {
@@ -187,6 +169,9 @@ public record Finding(
     /// The id of the lesson that teaches this finding; empty for none. A harm with many possible
     /// causes has no lesson, and uses that of its next lesser harm.
     public String lesson() {
+        if (!hints.lesson().isEmpty()) {
+            return hints.lesson();
+        }
         return trouble == null || kind == Kind.EARLIER_HARM
                 ? kind.lesson
                 : trouble.all()
@@ -224,8 +209,7 @@ public record Finding(
     /// includes an outside program that makes no progress, although a broker sees no cause.
     public boolean isStanding() {
         return isProblem()
-                || kind == Kind.NOT_FETCHING
-                || kind == Kind.COMMIT_STANDS
+                || kind == Kind.NO_PROGRESS
                 || (trouble != null && kind != Kind.EARLIER_HARM);
     }
 

@@ -58,7 +58,7 @@ public final class FindingLines {
         if (finding.kind() == Finding.Kind.WAITS) {
             text += because(finding.causes()) + ".";
         }
-        text += finding.details().isEmpty() ? "" : " " + finding.details();
+        text += finding.secondLine().isEmpty() ? "" : " " + finding.secondLine();
         Trouble trouble = finding.trouble();
         if (trouble != null) {
             text +=
@@ -102,14 +102,13 @@ public final class FindingLines {
         subjects.stream()
                 .flatMap(each ->
                         each instanceof Subject.OfClient(String name)
-                                ? Account.of(now, name).stream()
+                                ? Account.withoutRemarks(now, name).stream()
                                 : Stream.empty())
                 .map(line -> printable("account: " + line.whole()))
                 .forEach(lines::add);
         if (lines.isEmpty()
                 || (subjects.contains(new Subject.OfCluster())
-                        && found.stream()
-                                .allMatch(each -> each.kind().level() == Finding.Level.DETAIL))) {
+                        && found.stream().noneMatch(Finding::isProblem))) {
             String clients =
                     now.usage().accounts().all().values().stream()
                             .map(each -> Account.name(each).toString())

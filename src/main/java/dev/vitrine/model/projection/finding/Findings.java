@@ -59,14 +59,14 @@ public final class Findings {
                                 new BrokerFindings(now, troubles).find(),
                                 now.topics().stream()
                                         .filter(topic -> !topic.internal())
-                                        .flatMap(topic -> new TopicFindings(now, topic).find()),
+                                        .flatMap(this::ofTopic),
                                 now.groups().stream()
                                         .filter(GroupView::hasConsumers)
                                         .flatMap(group -> new GroupFindings(now, group).find()),
                                 now.usage().clients().values().stream()
                                         .flatMap(client ->
-                                                new ConsumerFindings(now, waits, client).find()),
-                                new ProducerFindings(now, waits).find(),
+                                                new ClientFindings(now, client, troubles).find()),
+                                new ProducerFindings(now).find(),
                                 new MissingTopicFindings(now).find())
                         .flatMap(each -> each)
                         .filter(each -> !isSaidByTrouble(each))
@@ -74,23 +74,20 @@ public final class Findings {
         all = ranked(troubles, others.stream().filter(this::isShownByDefault));
     }
 
+    private Stream<Finding> ofTopic(Snapshot.TopicView topic) {
+        return Stream.concat(
+                new TopicFindings(now, topic).find(), new SettingFindings(now, topic).find());
+    }
+
     /// Whether a trouble of the same subject makes this finding redundant.
     private boolean isSaidByTrouble(Finding finding) {
         return troubles.stream()
                 .filter(each ->
                         switch (finding.kind()) {
-                            case PAUSED ->
-                                    each.cause() != null
-                                            && each.cause().kind() == Cause.Kind.CLIENT_PAUSED;
-                            case REBALANCING ->
-                                    each.cause() != null
-                                            && each.cause().kind() == Cause.Kind.MEMBER_LATE;
+                            case PAUSED -> each.isCausedBy(Cause.Kind.CLIENT_PAUSED);
+                            case REBALANCING -> each.isCausedBy(Cause.Kind.MEMBER_LATE);
                             case RECORDS_FAILED -> each.kind() == Kind.GAVE_UP;
-                            case NEVER_COMMITTED, COMMIT_STANDS, COMMITS_ONE_BEHIND ->
-                                    each.kind() == Kind.FETCH_LOOP;
-                            case HOT_PARTITION ->
-                                    each.cause() != null
-                                            && each.cause().kind() == Cause.Kind.HOT_KEY;
+                            case HOT_PARTITION -> each.isCausedBy(Cause.Kind.HOT_KEY);
                             default -> false;
                         })
                 .anyMatch(each -> each.finding(each.kind()).concerns(finding.about()));

@@ -6,8 +6,6 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.account.Departure;
 import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
-import dev.vitrine.model.projection.snapshot.ClientActivity;
-import dev.vitrine.model.projection.snapshot.FetchPosition;
 import dev.vitrine.model.projection.snapshot.GroupHistory;
 import dev.vitrine.model.projection.snapshot.GroupState;
 import dev.vitrine.model.projection.snapshot.Incident;
@@ -21,7 +19,6 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.support.text.Message;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +52,6 @@ record GroupFindings(Snapshot now, GroupView group) {
                                                 && each.about().equals(about()))
                                 .map(this::loop),
                         group.lags().stream().flatMap(lag -> commit(lag).stream()),
-                        assigners().stream(),
                         unreadSubscription().stream())
                 .flatMap(each -> each);
     }
@@ -87,47 +83,32 @@ record GroupFindings(Snapshot now, GroupView group) {
         int all = group.members().stream().mapToInt(each -> each.assignment().size()).sum();
         int own = member.assignment().size();
         long sinceMs = settledMs();
-        if (!isSettled() || own == all) {
+        if (!isSettled() || own > 0 || all == 0) {
             return Optional.empty();
         }
         boolean areTooMany = group.members().size() > all;
         Subject client = new Subject.OfClient(member.clientId());
         Library library = Library.of(now, member.clientId());
-        if (own > 0) {
+        Message text =
+                Message.of(
+                        "%s has no partition: the group %s has %s members for %s"
+                                + " {partition|partitions}.",
+                        member.clientId(), group.name(), group.members().size(), all);
+        Finding idle = Finding.of(Kind.NO_PARTITION, sinceMs, text, client, about());
+        if (!areTooMany) {
+            Message step =
+                    Message.of(
+                            "There are enough partitions. The assignor %s gave them to other"
+                                    + " members.",
+                            group.assignor());
             return Optional.of(
-                    Finding.of(
-                                    Kind.SHARES_PARTITIONS,
-                                    sinceMs,
-                                    Message.of(
-                                            "%s has %s of %s partitions. Other members of the group"
-                                                    + " %s have the rest.",
-                                            member.clientId(), own, all, group.name()),
-                                    client)
-                            .decidedBy(library.spell("group.id"), Message.EMPTY)
-                            .advising(Advice.NEW_GROUP, library));
+                    idle.decidedBy(library.spell("partition.assignment.strategy"), step));
         }
-        Finding idle =
-                Finding.of(
-                        Kind.NO_PARTITION,
-                        sinceMs,
-                        Message.of(
-                                "%s has no partition: the group %s has %s members for %s"
-                                        + " {partition|partitions}.",
-                                member.clientId(), group.name(), group.members().size(), all),
-                        client,
-                        about());
+        // An outside program may wait on purpose, to take over from another.
+        boolean isInApp = now.usage().isInApp(member.clientId());
+        Message rule = Message.of("Each partition has one reader in a group.");
         return Optional.of(
-                areTooMany
-                        ? idle.decidedBy(
-                                        "--partitions",
-                                        Message.of("Each partition has one reader in a group."))
-                                .advising(Advice.MORE_PARTITIONS, library)
-                        : idle.decidedBy(
-                                library.spell("partition.assignment.strategy"),
-                                Message.of(
-                                        "There are enough partitions. The assignor %s gave them to"
-                                                + " other members.",
-                                        group.assignor())));
+                idle.decidedBy("--partitions", rule).advisingIf(isInApp, Advice.MORE_PARTITIONS));
     }
 
     private long settledMs() {
@@ -235,14 +216,14 @@ record GroupFindings(Snapshot now, GroupView group) {
                         about());
         return Departure.last(now, group.name(), _ -> true)
                 .map(why ->
-                        loop.decidedBy("", Message.of("The last one: %s.", why.reason()))
-                                .guessing(why.setting(), why.advice()))
+                        loop.decidedBy(
+                                why.setting(), Message.of("The last one: %s.", why.reason())))
                 .orElse(loop);
     }
 
     private Optional<Finding> commit(Lag lag) {
         PartitionView partition = now.partition(lag.id());
-        ReplicaView log = partition == null ? null : partition.log(partition.leader());
+        ReplicaView log = now.leaderLog(lag.id());
         if (partition == null
                 || log == null
                 || group.isShared()
@@ -250,94 +231,28 @@ record GroupFindings(Snapshot now, GroupView group) {
             return Optional.empty();
         }
         if (lag.committed() > log.logEndOffset()) {
+            Message text =
+                    Message.of(
+                            "The group %s has committed offset %s of %s, but the log ends at %s.",
+                            group.name(), lag.committed(), lag.id(), log.logEndOffset());
+            Message step = Message.of("Kafka's tools show a negative lag.");
             return Optional.of(
-                    Finding.of(
-                                    Kind.COMMIT_BEYOND_END,
-                                    0,
-                                    Message.of(
-                                            "The group %s has committed offset %s of %s, but the"
-                                                    + " log ends at %s.",
-                                            group.name(),
-                                            lag.committed(),
-                                            lag.id(),
-                                            log.logEndOffset()),
-                                    about(),
-                                    subject(partition))
-                            .decidedBy("", Message.of("Kafka's tools show a negative lag."))
-                            .advising(Advice.RESET_OFFSETS, Library.OTHER)
-                            .guessing(
-                                    "--reset-offsets",
-                                    Message.of(
-                                            "The commit was wrong, or the log has lost records"
-                                                    + " since.")));
+                    Finding.of(Kind.COMMIT_BEYOND_END, 0, text, about(), subject(partition))
+                            .decidedBy("--reset-offsets", step)
+                            .advising(Advice.RESET_OFFSETS));
         }
-        return partition.hasOnlyMarkersFrom(lag.committed())
-                ? Optional.of(
-                        Finding.of(
-                                        Kind.LAG_OF_MARKERS,
-                                        0,
-                                        Message.of(
-                                                "The group %s has a lag of %s in %s, but no record"
-                                                        + " waits there.",
-                                                group.name(), lag.lag(), lag.id()),
-                                        about(),
-                                        subject(partition))
-                                .alsoAbout(members())
-                                .decidedBy(
-                                        "",
-                                        Message.of(
-                                                "The marker of a transaction takes an offset, and"
-                                                        + " no program gets it.")))
-                : Optional.empty();
-    }
-
-    private Optional<Finding> assigners() {
-        List<ClientActivity> all = now.usage().assigners(group.name());
-        if (all.isEmpty()) {
+        if (!partition.hasOnlyMarkersFrom(lag.committed())) {
             return Optional.empty();
         }
-        Library library = Library.of(now, all.getFirst().name());
-        String assign = library.spell("assign()");
-        Message advice =
-                assign.isEmpty()
-                        ? Message.of("A group shares out partitions only among its members.")
-                        : Message.of(
-                                "After %s, a group only stores commits. After %s, it also shares"
-                                        + " out partitions.",
-                                assign, library.spell("subscribe()"));
-        Map<TopicPartition, ClientActivity> readers = new HashMap<>();
-        for (ClientActivity client : all) {
-            for (FetchPosition reading : client.current(now.atMs())) {
-                ClientActivity other = readers.put(reading.id(), client);
-                if (other != null) {
-                    return Optional.of(
-                            Finding.of(
-                                            Kind.SAME_PARTITIONS,
-                                            reading.sinceMs(),
-                                            Message.of(
-                                                    "%s and %s both fetch %s, although both use the"
-                                                            + " group %s.",
-                                                    other.name(),
-                                                    client.name(),
-                                                    reading.id(),
-                                                    group.name()),
-                                            about(),
-                                            new Subject.OfClient(other.name()),
-                                            new Subject.OfClient(client.name()))
-                                    .decidedBy(assign, advice));
-                }
-            }
-        }
+        Message text =
+                Message.of(
+                        "The group %s has a lag of %s in %s, but no record waits there.",
+                        group.name(), lag.lag(), lag.id());
+        Message rule =
+                Message.of("The marker of a transaction takes an offset, and no program gets it.");
         return Optional.of(
-                Finding.of(
-                                Kind.CHOSE_PARTITIONS,
-                                all.getFirst().sinceMs(),
-                                Message.of(
-                                        "%s chose its partitions itself, and is no member of the"
-                                                + " group %s.",
-                                        all.getFirst().name(), group.name()),
-                                about())
-                        .alsoAbout(all.stream().map(each -> new Subject.OfClient(each.name())))
-                        .decidedBy(assign, advice));
+                Finding.of(Kind.LAG_OF_MARKERS, 0, text, about(), subject(partition))
+                        .alsoAbout(members())
+                        .decidedBy("", rule));
     }
 }

@@ -1,6 +1,10 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.model.projection.account.AccountLine;
 import dev.vitrine.model.projection.account.Library;
+import dev.vitrine.model.projection.account.Remark;
+import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.support.text.Message;
 
 import org.jspecify.annotations.Nullable;
@@ -11,45 +15,40 @@ import java.util.stream.Stream;
 /// The parts of a [Finding] that follow its first sentence.
 ///
 /// @param step the sentences on how the finding comes about, followed by its advice; may be empty
-/// @param setting the deciding setting or call; empty for none. A broker does not see the settings
-///   of a client, so no text claims a value for them
-/// @param guess names each possible cause, where a broker cannot tell them apart. Only *Why?* and
-///   `why` show it. It may be empty
-/// @param record a record that the user should inspect; null for none
+/// @param setting the deciding settings or calls; empty for none. A broker does not see the
+///   settings of a client, so no text claims a value for them
+/// @param lesson the id of a lesson that fits better than that of the finding's kind; empty for
+///   none @param record a record that the user should inspect; null for none
 public record Hints(
         Message step,
         String setting,
         List<Advice> advice,
-        Message guess,
+        String lesson,
         Finding.@Nullable RecordAt record) {
-    static final Hints NONE = new Hints(Message.EMPTY, "", List.of(), Message.EMPTY, null);
+    static final Hints NONE = new Hints(Message.EMPTY, "", List.of(), "", null);
 
-    /// Joins the sentences that are not empty.
-    static Message sentences(Message... all) {
-        List<Message> parts = Stream.of(all).filter(each -> !each.isEmpty()).toList();
-        return parts.isEmpty()
-                ? Message.EMPTY
-                : parts.size() == 1 ? parts.getFirst() : Message.join(" ", parts);
+    static Hints of(Snapshot now, Remark remark, Library library) {
+        PartitionView partition =
+                remark.offset() == Remark.NO_RECORD
+                        ? null
+                        : now.partition(remark.partitions().getFirst());
+        return new Hints(
+                remark.explanation(),
+                String.join(", ", library.spell(remark.rule().settings())),
+                List.of(),
+                remark.rule().lesson(),
+                partition == null
+                        ? null
+                        : new Finding.RecordAt(
+                                partition.id(), partition.leader(), remark.offset()));
     }
 
     Hints explained(String name, Message how) {
-        return new Hints(how, name, advice, guess, record);
+        return new Hints(how, name, advice, lesson, record);
     }
 
-    /// Adds advice. If there is a guess, the advice depends on it, so its sentence is appended to
-    /// the guess and not to the step.
-    Hints advising(Advice more, Library library) {
+    Hints advising(Advice more) {
         List<Advice> all = Stream.concat(advice.stream(), Stream.of(more)).toList();
-        return guess.isEmpty()
-                ? new Hints(sentences(step, more.text(library)), setting, all, guess, record)
-                : new Hints(step, setting, all, sentences(guess, more.text(library)), record);
-    }
-
-    Hints guessing(Message causes) {
-        return new Hints(step, setting, advice, sentences(guess, causes), record);
-    }
-
-    Hints pointingAt(Finding.RecordAt place) {
-        return new Hints(step, setting, advice, guess, place);
+        return new Hints(AccountLine.sentences(step, more.text()), setting, all, lesson, record);
     }
 }

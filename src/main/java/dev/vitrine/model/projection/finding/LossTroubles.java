@@ -1,6 +1,6 @@
 package dev.vitrine.model.projection.finding;
 
-import dev.vitrine.model.projection.account.Library;
+import dev.vitrine.model.projection.account.AccountLine;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
@@ -165,12 +165,12 @@ record LossTroubles(Snapshot now, Waits waits, List<Trouble> standing) {
         return loss.acks().equals("1")
                 ? found.explained(
                                 "acks",
-                                Hints.sentences(
+                                AccountLine.sentences(
                                         found.step(),
                                         Message.of(
                                                 "With acks=1 a broker answers before any other has"
                                                         + " a copy.")))
-                        .advising(Advice.ACKS_ALL, Library.of(now, loss.client()))
+                        .advising(Advice.ACKS_ALL)
                 : found;
     }
 

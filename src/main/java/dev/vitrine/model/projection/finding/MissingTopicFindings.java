@@ -1,6 +1,5 @@
 package dev.vitrine.model.projection.finding;
 
-import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.ClientRole;
@@ -63,37 +62,27 @@ record MissingTopicFindings(Snapshot now) {
             if (isSimilar(name, other.name())
                     && hasRecords(other)
                     && !client.topics().contains(other.name())) {
+                Message text =
+                        Message.of(
+                                topic == null
+                                        ? "%s asked for the topic %s, which does not exist. The"
+                                                + " topic %s has records."
+                                        : "%s asked for the topic %s, which is empty. The topic %s"
+                                                + " has records.",
+                                client.name(),
+                                name,
+                                other.name());
+                Message rule = Message.of("Each letter of a name counts, also its case.");
                 return Optional.of(
-                        Finding.of(
-                                        Kind.SIMILAR_TOPIC,
-                                        sinceMs,
-                                        Message.of(
-                                                topic == null
-                                                        ? "%s asked for the topic %s, which does"
-                                                                + " not exist. The topic %s has"
-                                                                + " records."
-                                                        : "%s asked for the topic %s, which is"
-                                                              + " empty. The topic %s has records.",
-                                                client.name(),
-                                                name,
-                                                other.name()),
-                                        about)
-                                .decidedBy("", Message.EMPTY)
-                                .advising(Advice.CORRECT_NAME, Library.OTHER));
+                        Finding.of(Kind.SIMILAR_TOPIC, sinceMs, text, about).decidedBy("", rule));
             }
         }
-        return topic != null
-                ? Optional.empty()
-                : Optional.of(
-                        Finding.of(
-                                        Kind.MISSING_TOPIC,
-                                        sinceMs,
-                                        Message.of(
-                                                "%s asked for the topic %s, which does not exist.",
-                                                client.name(), name),
-                                        about)
-                                .decidedBy("auto.create.topics.enable", Message.EMPTY)
-                                .advising(Advice.CORRECT_NAME, Library.OTHER));
+        Message text =
+                Message.of("%s asked for the topic %s, which does not exist.", client.name(), name);
+        Finding missing =
+                Finding.of(Kind.MISSING_TOPIC, sinceMs, text, about)
+                        .decidedBy("auto.create.topics.enable", Message.EMPTY);
+        return topic == null ? Optional.of(missing) : Optional.empty();
     }
 
     private static boolean hasRecords(TopicView topic) {

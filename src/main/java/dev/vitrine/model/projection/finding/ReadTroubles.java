@@ -1,5 +1,6 @@
 package dev.vitrine.model.projection.finding;
 
+import dev.vitrine.model.projection.account.AccountLine;
 import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.Cause;
@@ -67,8 +68,10 @@ record ReadTroubles(Snapshot now, Waits waits) {
                         .findFirst()
                         .orElse(null);
         if (vanished != null) {
-            return Optional.of(
-                    vanished(them.trouble(Kind.MEMBER_VANISHED, harm, about), group, vanished));
+            boolean isPlanned =
+                    isStatic(group, vanished) && !now.usage().isInApp(vanished.clientId());
+            Kind kind = isPlanned ? Kind.GROUP_WAITS : Kind.MEMBER_VANISHED;
+            return Optional.of(vanished(them.trouble(kind, harm, about), group, vanished));
         }
         long waiting = them.partitions().stream().mapToLong(each -> waiting(group, each)).sum();
         if (cause.kind() == Cause.Kind.OPEN_TRANSACTION) {
@@ -87,9 +90,18 @@ record ReadTroubles(Snapshot now, Waits waits) {
                 ? Optional.empty()
                 : Optional.of(
                         explained(
-                                them.trouble(Kind.UNREAD, harm, about).counting(waiting),
+                                them.trouble(unread(group, cause), harm, about).counting(waiting),
                                 them,
                                 cause));
+    }
+
+    /// A correct program may work for long between two polls, and asks for metadata only rarely.
+    private Kind unread(GroupView group, Cause cause) {
+        return (cause.kind() == Cause.Kind.MEMBER_LATE || cause.kind() == Cause.Kind.NEW_PARTITION)
+                        && group.members().stream()
+                                .noneMatch(each -> now.usage().isInApp(each.clientId()))
+                ? Kind.GROUP_WAITS
+                : Kind.UNREAD;
     }
 
     private Stream<Trouble> ofConsumer(ClientActivity consumer) {
@@ -158,12 +170,8 @@ record ReadTroubles(Snapshot now, Waits waits) {
     }
 
     private Trouble explained(Trouble found, Affected them, Cause cause) {
-        String client =
-                cause.subjects().isEmpty()
-                                || !(cause.subjects().getFirst()
-                                        instanceof Subject.OfClient(String name))
-                        ? ""
-                        : name;
+        Subject first = cause.subjects().isEmpty() ? null : cause.subjects().getFirst();
+        String client = first instanceof Subject.OfClient(String name) ? name : "";
         return switch (cause.kind()) {
             case CLIENT_PAUSED ->
                     found.explained(
@@ -181,12 +189,7 @@ record ReadTroubles(Snapshot now, Waits waits) {
                                                     each.exception()))
                                     .findFirst()
                                     .orElse(Message.of("The group has no other member.")));
-            case MEMBER_LATE ->
-                    found.explained("", late(client, cause))
-                            .guessing(
-                                    Message.of(
-                                            "Its program is busy, or does not get to %s.",
-                                            Library.of(now, client).spell("poll()")));
+            case MEMBER_LATE -> found.explained("", late(client, cause));
             case NEW_PARTITION ->
                     found.explained(
                             "",
@@ -261,26 +264,24 @@ record ReadTroubles(Snapshot now, Waits waits) {
                                 Math.ceilDiv(leftMs, 1_000), setting)
                         : Message.of(
                                 "The group waits for it until its session ends (%s).", setting);
-        boolean isStatic =
-                group.past().members().stream()
-                        .anyMatch(each ->
-                                each.memberId().equals(member.memberId())
-                                        && !each.instanceId().isEmpty());
-        if (isStatic) {
-            return found.explained(
-                    setting,
-                    Hints.sentences(
-                            wait,
-                            Message.of(
-                                    "A member with a %s keeps its place, so there is no rebalance.",
-                                    library.spell("group.instance.id"))));
+        Message rule = Message.EMPTY;
+        if (isStatic(group, member)) {
+            rule =
+                    Message.of(
+                            "A member with a %s keeps its place, so there is no rebalance.",
+                            library.spell("group.instance.id"));
+        } else if (!now.usage().isInApp(member.clientId())) {
+            rule =
+                    Message.of(
+                            "Only a member that leaves, as with %s, frees its partitions at once.",
+                            library.spell("close()"));
         }
-        return now.usage().isInApp(member.clientId())
-                ? found.explained(setting, wait)
-                : found.explained(setting, wait)
-                        .guessing(
-                                Message.of(
-                                        "It crashed, lost its connection, or ended without %s.",
-                                        library.spell("close()")));
+        return found.explained(setting, AccountLine.sentences(wait, rule));
+    }
+
+    private static boolean isStatic(GroupView group, MemberView member) {
+        return group.past().members().stream()
+                .anyMatch(each ->
+                        each.memberId().equals(member.memberId()) && !each.instanceId().isEmpty());
     }
 }

@@ -1,6 +1,7 @@
 package dev.vitrine.model.projection.finding;
 
 import dev.vitrine.engine.event.Reason;
+import dev.vitrine.model.projection.account.AccountLine;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.fold.SettingsFold;
 import dev.vitrine.model.projection.snapshot.Accounts;
@@ -108,7 +109,10 @@ record RefusalTroubles(Snapshot now, Waits waits) {
         return cause != null
                 ? found.because(cause, reasons)
                 : found.since(refused.sinceMs())
-                        .guessing(Message.of("The reason: %s.", refused.why()));
+                        .explained(
+                                "",
+                                AccountLine.sentences(
+                                        step, Message.of("The reason: %s.", refused.why())));
     }
 
     /// Explains why a producer was fenced: by a newer producer with its transactional id, or by a

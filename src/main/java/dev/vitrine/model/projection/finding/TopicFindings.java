@@ -4,12 +4,14 @@ import static dev.vitrine.model.projection.wait.PartitionWaits.subject;
 
 import dev.vitrine.model.projection.account.Library;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.ClientActivity;
 import dev.vitrine.model.projection.snapshot.PartitionAge;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.model.projection.snapshot.Usage;
 import dev.vitrine.support.text.Message;
 
 import java.util.Optional;
@@ -48,68 +50,66 @@ record TopicFindings(Snapshot now, TopicView topic) {
                 .noneMatch(each -> each.age().lastAppendAtMs() > addedAtMs)) {
             return Optional.empty();
         }
+        long createdAtMs = topic.partitions().getFirst().age().createdAtMs();
+        long knownFromMs = Math.max(createdAtMs, now.usage().completeFromMs());
         return now.clients().stream()
                 .filter(each -> each.isHere() && each.writes().contains(topic.name()))
                 .flatMap(each -> Stream.ofNullable(now.usage().clients().get(each.name())))
-                .filter(each ->
-                        topic.partitions().getFirst().age().createdAtMs() < each.metadataAtMs()
-                                && each.metadataAtMs() < addedAtMs
-                                && addedAtMs < each.producedAtMs()
-                                && now.usage().completeFromMs() < each.metadataAtMs())
+                .filter(each -> knownFromMs < each.metadataAtMs())
+                .filter(each -> each.metadataAtMs() < addedAtMs && addedAtMs < each.producedAtMs())
                 .findFirst()
-                .map(each ->
-                        Finding.of(
-                                        Kind.NEW_PARTITIONS_EMPTY,
-                                        addedAtMs,
-                                        Message.of(
-                                                "%s is empty: %s has not asked for metadata since"
-                                                        + " it was added.",
-                                                added.id(), each.name()),
-                                        new Subject.OfTopic(topic.name()),
-                                        new Subject.OfClient(each.name()))
-                                .decidedBy(
-                                        metadataAge(each.name()),
-                                        Message.of(
-                                                "A producer asks again after %s, which is usually 5"
-                                                        + " minutes.",
-                                                metadataAge(each.name())))
-                                .advising(Advice.RESTART_PRODUCER, Library.of(now, each.name())));
+                .map(each -> unknownTo(each, added));
     }
 
-    private String metadataAge(String client) {
-        return Library.of(now, client).spell("metadata.max.age.ms");
+    private Finding unknownTo(ClientActivity producer, PartitionView added) {
+        String age = Library.of(now, producer.name()).spell("metadata.max.age.ms");
+        Message text =
+                Message.of(
+                        "%s is empty: %s has not asked for metadata since it was added.",
+                        added.id(), producer.name());
+        Message rule =
+                Message.of("A producer asks again after %s, which is usually 5 minutes.", age);
+        Subject[] about = {
+            new Subject.OfTopic(topic.name()), new Subject.OfClient(producer.name())
+        };
+        return Finding.of(Kind.NEW_PARTITIONS_EMPTY, added.age().createdAtMs(), text, about)
+                .decidedBy(age, rule)
+                .advisingIf(producer.isInApp(), Advice.RESTART_PRODUCER);
     }
 
     private Optional<Finding> hotPartition() {
         long all = topic.partitions().stream().mapToLong(PartitionView::logEnd).sum();
         return topic.partitions().stream()
-                .filter(each ->
-                        topic.partitions().size() > 1
-                                && all >= HOT_RECORDS_MIN
-                                && each.logEnd() >= HOT_SHARE * all)
+                .filter(_ -> topic.partitions().size() > 1 && all >= HOT_RECORDS_MIN)
+                .filter(each -> each.logEnd() >= HOT_SHARE * all)
                 .findFirst()
-                .map(hot ->
-                        Finding.of(
-                                        Kind.HOT_PARTITION,
-                                        0,
-                                        Message.of(
-                                                "%s has %s of the %s offsets of its topic.",
-                                                hot.id(), hot.logEnd(), all),
-                                        subject(hot))
-                                .alsoAbout(
-                                        now.groups().stream()
-                                                .filter(group ->
-                                                        group.lags().stream()
-                                                                .anyMatch(lag ->
-                                                                        lag.id().equals(hot.id())
-                                                                                && lag.lag() > 0))
-                                                .map(group -> new Subject.OfGroup(group.name())))
-                                .guessing(
-                                        "key",
-                                        Message.of(
-                                                "They have few keys, the program chooses the"
-                                                    + " partition, or they have no key, and the"
-                                                    + " producer stays with one for a while.")));
+                .map(hot -> hotPartition(hot, all));
+    }
+
+    private Finding hotPartition(PartitionView hot, long all) {
+        Message text =
+                Message.of(
+                        "%s has %s of the %s offsets of its topic.", hot.id(), hot.logEnd(), all);
+        Stream<Subject> behind =
+                now.groups().stream()
+                        .filter(group ->
+                                Stream.ofNullable(group.lag(hot.id()))
+                                        .anyMatch(lag -> lag.lag() > 0))
+                        .map(group -> new Subject.OfGroup(group.name()));
+        return Finding.of(Kind.HOT_PARTITION, hot.age().firstAppendAtMs(), text, subject(hot))
+                .alsoAbout(behind)
+                .decidedBy("key", hotKey(hot));
+    }
+
+    /// Empty unless the sampled keys show why a partition gets most records.
+    private Message hotKey(PartitionView hot) {
+        Usage.Spread spread = now.usage().spreads().get(topic.name());
+        Usage.HotKey key = spread == null ? null : spread.hotKey();
+        return key == null || !key.id().equals(hot.id())
+                ? Message.EMPTY
+                : Message.of(
+                        "Most new records have %s. Records with one key share a partition.",
+                        key.text());
     }
 
     /// The finding that retention or compaction cannot act, because all records are in the open

@@ -1,6 +1,6 @@
 package dev.vitrine.model.projection.finding;
 
-import dev.vitrine.model.projection.account.Library;
+import dev.vitrine.model.projection.account.AccountLine;
 import dev.vitrine.model.projection.finding.Finding.Kind;
 import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -102,7 +102,7 @@ public record Trouble(
                 kind, harm, subjects, records, cause, hints, atMs, true, reasons, lesser);
     }
 
-    private Trouble with(Hints other) {
+    Trouble with(Hints other) {
         return new Trouble(
                 kind, harm, subjects, records, cause, other, sinceMs, isPast, reasons, lesser);
     }
@@ -111,16 +111,8 @@ public record Trouble(
         return with(hints.explained(name, how));
     }
 
-    Trouble advising(Advice advice, Library library) {
-        return with(hints.advising(advice, library));
-    }
-
-    Trouble guessing(Message causesThatFit) {
-        return with(hints.guessing(causesThatFit));
-    }
-
-    Trouble pointingAt(Finding.RecordAt place) {
-        return with(hints.pointingAt(place));
+    Trouble advising(Advice advice) {
+        return with(hints.advising(advice));
     }
 
     Trouble with(Trouble other) {
@@ -147,6 +139,10 @@ public record Trouble(
         return hints.setting();
     }
 
+    boolean isCausedBy(Cause.Kind what) {
+        return cause != null && cause.kind() == what;
+    }
+
     String lesson() {
         return setting().equals(REPLICATION_FACTOR) ? "kill-the-leader" : kind.lesson();
     }
@@ -167,7 +163,9 @@ public record Trouble(
     /// harm.
     public Message secondLine() {
         Trouble next = linkingHarm();
-        return next == null ? step() : Hints.sentences(Message.of("%s.", next.harm), next.step());
+        return next == null
+                ? step()
+                : AccountLine.sentences(Message.of("%s.", next.harm), next.step());
     }
 
     /// The lesser harm for the second line; null if there is none or none is needed. It prefers
@@ -215,7 +213,7 @@ public record Trouble(
                         .distinct()
                         .toList(),
                 sentence(),
-                new Hints(secondLine(), setting, advice, hints.guess(), hints.record()),
+                new Hints(secondLine(), setting, advice, hints.lesson(), hints.record()),
                 sinceMs,
                 reasons,
                 this);

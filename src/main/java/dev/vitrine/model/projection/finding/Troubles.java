@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// | Is each acknowledged record in the leader's log? | [LossTroubles] |
 /// | Does only the leader take records? | [LossTroubles] |
 /// | Does each subscribed partition have a reader that gets on? | [ReadTroubles], [LagTroubles] |
-/// | Did the group get each record once? | [CountedTroubles], [TallyTroubles] |
+/// | Did the group get each record once? | [CountedTroubles] |
 /// | Would the cluster bear the next fault? | [ClusterTroubles] |
 public final class Troubles {
     /// A past harm keeps its rank for this long after its last record. After that, ongoing harms
@@ -51,7 +51,6 @@ public final class Troubles {
                                 new RefusalTroubles(now, waits).find(),
                                 unread.stream(),
                                 new LagTroubles(now, unread).find(),
-                                new TallyTroubles(now).find(),
                                 new ClusterTroubles(now, waits).find())
                         .flatMap(each -> each)
                         .toList();

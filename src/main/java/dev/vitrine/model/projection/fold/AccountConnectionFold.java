@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// The part of an account that belongs to one open connection. The first requests do not identify
 /// the client, so these counts move with the connection when [ClientNames] assigns it to another
@@ -42,6 +43,10 @@ final class AccountConnectionFold implements Copyable {
         if (e.hasError()) {
             AccountFold.tally(errors, e.error() + " (" + e.api() + ")", 1, AccountFold.KINDS_MAX);
         }
+    }
+
+    boolean waitsFor(Predicate<Event.RequestReceived> request) {
+        return unanswered != null && request.test(unanswered);
     }
 
     ClientTimes.@Nullable Waiting waiting() {

@@ -2,8 +2,8 @@ package dev.vitrine.model.projection.fold;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.OffsetUse;
-import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Accounts.ClientChange.Aspect;
 import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,16 +29,8 @@ import java.util.stream.Stream;
 
 /// Computes one [ClientAccount].
 final class AccountFold implements Copyable {
-    /// The maximum number of distinct errors, of departure reasons, and of values per setting that
-    /// are kept.
+    /// The maximum number of distinct errors, and of values per setting that are kept.
     static final int KINDS_MAX = 16;
-
-    /// A record that is created within this time after a response may have waited for that
-    /// response.
-    private static final long AFTER_ANSWER_MS = 25;
-
-    /// The tolerance for comparing two clocks that count whole milliseconds.
-    private static final long ROUNDING_MS = 2;
 
     /// The limit for a batch's age, so that the sum of the ages does not overflow with arbitrary
     /// client timestamps.
@@ -50,7 +41,10 @@ final class AccountFold implements Copyable {
     private final Map<Count, Long> counts = new EnumMap<>(Count.class);
     private final Map<String, List<String>> declared = new TreeMap<>();
     private final Set<String> subscribed = new TreeSet<>();
-    private final Set<Long> keys = new HashSet<>();
+
+    /// The sampled record keys: their texts by their hashes.
+    private final Map<Long, String> keys = new LinkedHashMap<>();
+
     private final Map<TopicPartition, Tally> tallies = new HashMap<>();
 
     /// For each partition, the gapless range of offsets up to its position that the client fetched
@@ -58,7 +52,10 @@ final class AccountFold implements Copyable {
     private final Map<TopicPartition, Range> unfiltered = new HashMap<>();
 
     private final Map<String, Long> errors = new TreeMap<>();
-    private final Map<Reason, Long> departures = new LinkedHashMap<>();
+    private final ClientChangesFold changes = new ClientChangesFold();
+
+    /// The newest value of each setting.
+    private final Map<String, String> newestSettings = new TreeMap<>();
 
     /// The newest subscription by group. The next map is by group, too.
     private final Map<String, List<String>> newestSubscriptions = new TreeMap<>();
@@ -70,7 +67,13 @@ final class AccountFold implements Copyable {
 
     private AccountTimesFold times = new AccountTimesFold(0);
     private String software = "";
-    private long storedAtMs;
+
+    /// The records of ShareFetch answers that no later request has followed yet.
+    private long untakenShared;
+
+    /// Whether its newest fetch had `read_uncommitted`.
+    private boolean isUnfiltered;
+
     private long firstCommitMs;
     private long askedForIdAtMs;
     private @Nullable ClientAccount view;
@@ -89,6 +92,26 @@ final class AccountFold implements Copyable {
         add(count, Math.max(0, value - counts.getOrDefault(count, 0L)));
     }
 
+    void changed(Aspect aspect, String subject, @Nullable Object before, Object after, long atMs) {
+        changes.changed(aspect, subject, before, after, atMs);
+        view = null;
+    }
+
+    /// Whether its group has given it the partition.
+    boolean owns(TopicPartition id) {
+        return assigned.values().stream().anyMatch(each -> each.contains(id));
+    }
+
+    boolean hasFetched(TopicPartition id) {
+        return tallies.getOrDefault(id, Tally.NOTHING).reads() != null;
+    }
+
+    /// Whether an earlier subscription had the topic, and the newest does not.
+    boolean hasUnsubscribed(String topic) {
+        return subscribed.contains(topic)
+                && newestSubscriptions.values().stream().noneMatch(each -> each.contains(topic));
+    }
+
     boolean isConnected() {
         return !open.isEmpty();
     }
@@ -98,7 +121,10 @@ final class AccountFold implements Copyable {
     }
 
     void attach(AccountConnectionFold connection) {
-        times = open.isEmpty() ? times.reconnected(connection.opened.atMs()) : times;
+        if (open.isEmpty() && times.startsAgainAt(connection.opened.atMs())) {
+            times = times.next();
+            changed(Aspect.START, "", null, "", connection.opened.atMs());
+        }
         open.add(connection);
         if (connection.declared != null) {
             declared(connection.declared);
@@ -183,10 +209,13 @@ final class AccountFold implements Copyable {
     }
 
     void declared(Event.ClientDeclared e) {
-        e.settings().forEach(this::declare);
+        e.settings().forEach((setting, value) -> declare(setting, value, e.atMs()));
         String group = e.settings().get("group.id");
         if (group != null && values("group.id").contains(group)) {
-            newestSubscriptions.put(group, e.subscription());
+            List<String> before = newestSubscriptions.put(group, e.subscription());
+            if (!e.subscription().isEmpty()) {
+                changed(Aspect.SUBSCRIPTION, group, before, e.subscription(), e.atMs());
+            }
         }
         e.subscription().stream()
                 .limit(OffsetUse.PARTITIONS_MAX - (long) subscribed.size())
@@ -194,8 +223,12 @@ final class AccountFold implements Copyable {
         view = null;
     }
 
-    private void declare(String setting, String value) {
+    private void declare(String setting, String value, long atMs) {
         List<String> known = values(setting);
+        String before = value.isEmpty() ? null : newestSettings.put(setting, value);
+        if (before != null) {
+            changed(Aspect.SETTING, setting, before, value, atMs);
+        }
         if (!value.isEmpty() && !known.contains(value) && known.size() < KINDS_MAX) {
             declared.put(setting, Stream.concat(known.stream(), Stream.of(value)).toList());
             view = null;
@@ -211,21 +244,23 @@ final class AccountFold implements Copyable {
                 add(Count.PRODUCER_ID_REQUESTS, 1);
                 askedForIdAtMs = e.atMs();
             }
-            case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> declare("group.id", e.group());
+            case OFFSET_COMMIT, TXN_OFFSET_COMMIT -> declare("group.id", e.group(), e.atMs());
+            case SHARE_FETCH, SHARE_ACKNOWLEDGE -> {
+                add(Count.FETCHED, untakenShared);
+                untakenShared = 0;
+            }
             case PRODUCE -> {
                 Event.Sender sender = e.sender();
                 if (sender != null && sender.ageMs() != null) {
                     long ageMs = Math.clamp(sender.ageMs(), -AGE_MS_MAX, AGE_MS_MAX);
-                    long waitedMs = e.atMs() - ageMs - storedAtMs;
+
                     add(Count.AGES, 1);
                     add(Count.AGE_MS_SUM, ageMs);
                     raise(Count.OLDEST_MS, ageMs);
-                    add(
-                            Count.AFTER_ANSWER,
-                            waitedMs >= -ROUNDING_MS && waitedMs <= AFTER_ANSWER_MS ? 1 : 0);
                     declare(
                             "enable.idempotence",
-                            Boolean.toString(sender.producerId() != Event.Sender.NO_PRODUCER_ID));
+                            Boolean.toString(sender.producerId() != Event.Sender.NO_PRODUCER_ID),
+                            e.atMs());
                 }
             }
             default -> {}
@@ -246,7 +281,12 @@ final class AccountFold implements Copyable {
             case PRODUCE -> acknowledged(e, counted);
             case FETCH, SHARE_FETCH -> {
                 add(Count.FETCHES, 1);
-                add(Count.FETCHED, e.offsets().isEmpty() ? e.records() : 0);
+                if (api == RequestApi.SHARE_FETCH) {
+                    untakenShared += e.records();
+                } else if (e.offsets().isEmpty()) {
+                    // An old recording has no offsets that could show what the client has taken.
+                    add(Count.FETCHED, e.records());
+                }
                 e.offsets().forEach(each -> fetched(each, e.atMs(), aborted));
                 measureDelay(e, appends);
             }
@@ -290,7 +330,7 @@ final class AccountFold implements Copyable {
     /// Counts a produce response, and its records that no append has counted. Under heavy load an
     /// append event has several batches, and so names no client.
     private void acknowledged(Event.ResponseSent e, Set<TopicPartition> counted) {
-        storedAtMs = e.atMs();
+
         add(Count.PRODUCE_REQUESTS, e.records() > 0 ? 1 : 0);
         add(Count.WRITTEN, counted.isEmpty() && e.offsets().isEmpty() ? e.records() : 0);
         for (OffsetUse use : e.offsets()) {
@@ -298,24 +338,63 @@ final class AccountFold implements Copyable {
             if (!counted.contains(id)) {
                 stored(id, use.records(), false);
             }
-            if (keys.size() < ClientAccount.KEYS_MAX) {
-                keys.addAll(use.keys());
-                raise(Count.KEYS, keys.size());
+            for (int i = 0; i < use.keys().size() && keys.size() < ClientAccount.KEYS_MAX; i++) {
+                keys.put(use.keys().get(i), use.keyName(i));
             }
+            raise(Count.KEYS, keys.size());
         }
     }
 
+    /// The offset of a fetch shows which records of the answer before the client has taken.
     private void fetched(OffsetUse use, long atMs, AbortedRecordsFold aborted) {
         TopicPartition id = new TopicPartition(use.topic(), use.partition());
-        Tally before = tallies.getOrDefault(id, Tally.NOTHING);
-        add(Count.FETCHED, use.records());
+        take(id, use.from(), aborted);
+        Tally.Reads reads = tallies.getOrDefault(id, Tally.NOTHING).reads();
         if (use.kind() == OffsetUse.Kind.OUT_OF_RANGE
-                || (before.reads() != null && use.to() == use.from())) {
+                || (reads != null
+                        && reads.next() == use.from()
+                        && reads.sent() == use.to()
+                        && use.records() == 0)) {
             return;
         }
-        change(id, each -> each.afterFetch(use, atMs));
-        if (use.kind() == OffsetUse.Kind.FETCHED && tallies.containsKey(id)) {
-            Range got = new Range(use.from(), use.to());
+        change(id, each -> each.afterAnswer(use, atMs));
+        if (tallies.containsKey(id)) {
+            isUnfiltered = use.kind() == OffsetUse.Kind.FETCHED;
+            changed(
+                    Aspect.POSITION,
+                    id.toString(),
+                    reads == null ? null : reads.next(),
+                    use.from(),
+                    atMs);
+        }
+    }
+
+    /// Notes a commit of this client. It also shows that the client has taken the records before
+    /// its offset.
+    ///
+    /// @param before [Tally#NO_COMMIT] for none
+    void committed(
+            TopicPartition id, long before, long offset, long atMs, AbortedRecordsFold aborted) {
+        take(id, offset, aborted);
+        changed(
+                Aspect.COMMIT,
+                id.toString(),
+                before == Tally.NO_COMMIT ? null : before,
+                offset,
+                atMs);
+    }
+
+    private void take(TopicPartition id, long offset, AbortedRecordsFold aborted) {
+        Tally before = tallies.getOrDefault(id, Tally.NOTHING);
+        Tally after = before.afterTaking(offset);
+        Tally.Reads reads = before.reads();
+        if (reads == null || after.equals(before)) {
+            return;
+        }
+        tallies.put(id, after);
+        add(Count.FETCHED, after.fetched() - before.fetched());
+        if (isUnfiltered) {
+            Range got = new Range(reads.next(), offset);
             add(Count.FETCHED_ABORTED, aborted.countAborted(id, got));
             unfiltered.merge(
                     id,
@@ -338,15 +417,11 @@ final class AccountFold implements Copyable {
             times.assigned(atMs);
             view = null;
         }
-        if ((assigned.size() < KINDS_MAX || assigned.containsKey(group))
-                && !partitions.equals(assigned.put(group, partitions))) {
-            add(Count.ASSIGNMENTS, 1);
+        if (assigned.size() < KINDS_MAX || assigned.containsKey(group)) {
+            List<TopicPartition> before = assigned.put(group, partitions);
+            add(Count.ASSIGNMENTS, partitions.equals(before) ? 0 : 1);
+            changed(Aspect.ASSIGNMENT, group, before, partitions, atMs);
         }
-    }
-
-    void departed(Reason why) {
-        tally(departures, why, 1, KINDS_MAX);
-        view = null;
     }
 
     static <K> void tally(Map<K, Long> counted, K key, long more, int keysMax) {
@@ -386,7 +461,8 @@ final class AccountFold implements Copyable {
                             all,
                             new TreeMap<>(tallies),
                             allErrors,
-                            new LinkedHashMap<>(departures),
+                            keys.values().stream().filter(each -> !each.isEmpty()).toList(),
+                            changes.view(),
                             sinceMs,
                             times.view(open, sinceMs));
         }

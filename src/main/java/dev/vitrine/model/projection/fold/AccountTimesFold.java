@@ -39,12 +39,15 @@ final class AccountTimesFold implements Copyable {
         this.returns = returns;
     }
 
-    /// Call when a client without a connection opens one. Returns this fold for a mere reconnect,
-    /// and a new fold if the client has started again.
-    AccountTimesFold reconnected(long atMs) {
-        return closedAtMs == NEVER || wasCutOff || atMs - closedAtMs <= ClientInstance.RECONNECT_MS
-                ? this
-                : new AccountTimesFold(returns + 1);
+    /// Whether a client without a connection that opens one has started again. Otherwise it merely
+    /// reconnects.
+    boolean startsAgainAt(long atMs) {
+        return closedAtMs != NEVER && !wasCutOff && atMs - closedAtMs > ClientInstance.RECONNECT_MS;
+    }
+
+    /// The fold for the client's next start.
+    AccountTimesFold next() {
+        return new AccountTimesFold(returns + 1);
     }
 
     void closed(long openedAtMs, long atMs, boolean hasBrokerEnded) {

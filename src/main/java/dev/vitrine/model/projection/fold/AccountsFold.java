@@ -6,6 +6,7 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.engine.event.TransactionState;
 import dev.vitrine.model.projection.fold.ClientsFold.Wire;
 import dev.vitrine.model.projection.snapshot.Accounts;
+import dev.vitrine.model.projection.snapshot.Accounts.ClientChange.Aspect;
 import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
 import dev.vitrine.model.projection.snapshot.Copyable;
@@ -68,6 +69,7 @@ public final class AccountsFold implements Copyable {
 
     public void apply(Event event) {
         write = null;
+        new ClusterChangesByClient(connections.values(), topics, groups, aborted).apply(event);
         switch (event) {
             case Event.RequestReceived e when e.fromNode() == Event.OUTSIDE -> {
                 writes.requested(e);
@@ -94,7 +96,11 @@ public final class AccountsFold implements Copyable {
             case Event.GroupMemberJoined e -> keep(members, e.memberId(), e.clientId());
             case Event.GroupMemberLeft e -> {
                 subscriptions.remove(e.memberId());
-                with(members.remove(e.memberId()), account -> account.departed(e.why()));
+                with(
+                        members.remove(e.memberId()),
+                        account ->
+                                account.changed(
+                                        Aspect.DEPARTURE, e.group(), null, e.why(), e.atMs()));
             }
             case Event.GroupChanged e -> changed(e);
             case Event.OffsetCommitted e -> {
@@ -164,6 +170,12 @@ public final class AccountsFold implements Copyable {
     long count(String client, Count count) {
         AccountFold account = accounts.get(client);
         return account == null ? 0 : account.count(count);
+    }
+
+    /// Whether the client has subscribed to the topic, and later only to others.
+    boolean hasUnsubscribed(String client, String topic) {
+        AccountFold account = accounts.get(client);
+        return account != null && account.hasUnsubscribed(topic);
     }
 
     private void with(@Nullable String name, Consumer<AccountFold> change) {

@@ -4,8 +4,10 @@ import static dev.vitrine.model.projection.snapshot.ClientActivity.NEVER;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.OffsetUse;
+import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
+import dev.vitrine.model.projection.snapshot.ClientActivity.Membership;
 import dev.vitrine.model.projection.snapshot.ClientRole;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.FetchPosition;
@@ -135,17 +137,19 @@ final class ClientActivityFold implements Copyable {
             before = first(id, got.from(), atMs, logs.partition(id), groups.committed(group, id));
         }
         Long missing = outOfRange.remove(id);
+        long position = isInApp ? got.to() : got.from();
         readings.put(
                 id,
                 new FetchPosition(
                         id,
                         before.origin(),
                         before.start(),
+                        position,
                         got.to(),
                         before.records() + got.records(),
                         before.logStart(),
                         before.sinceMs(),
-                        got.to() == before.position() ? before.movedAtMs() : atMs,
+                        got.to() == before.sent() ? before.movedAtMs() : atMs,
                         atMs,
                         missing == null || missing == got.from()
                                 ? before.jump()
@@ -170,6 +174,7 @@ final class ClientActivityFold implements Copyable {
                 origin,
                 offset,
                 offset,
+                offset,
                 0,
                 log == null ? offset : log.logStartOffset(),
                 atMs,
@@ -178,8 +183,9 @@ final class ClientActivityFold implements Copyable {
                 null);
     }
 
-    void leftGroup() {
-        leftGroupOn = coordinator;
+    /// An outside program may leave and join on purpose, so only a failure counts for it.
+    void leftGroup(Reason why) {
+        leftGroupOn = isInApp || Membership.isFailure(why) ? coordinator : null;
     }
 
     void joinedGroup(long atMs) {

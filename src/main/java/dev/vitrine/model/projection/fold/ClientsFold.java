@@ -4,7 +4,6 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.ReasonText;
 import dev.vitrine.engine.event.TopicPartition;
-import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientRole;
 import dev.vitrine.model.projection.snapshot.Copyable;
 import dev.vitrine.model.projection.snapshot.Delivery;
@@ -578,11 +577,7 @@ public final class ClientsFold implements Copyable {
                     errors.view(),
                     delivery,
                     runs.view(name, produces, itsGroup),
-                    outside == null
-                            ? null
-                            : outside.view(
-                                    accounts.count(name, ClientAccount.Count.WRITTEN),
-                                    accounts.count(name, ClientAccount.Count.FETCHED)));
+                    outside == null ? null : outside.view(name, accounts));
         }
     }
 

@@ -531,7 +531,14 @@ public final class GroupsFold implements Copyable {
                         partition.logs().isEmpty() && committed > 0
                                 ? Lag.UNKNOWN
                                 : lag(end, committed);
-                lags.add(new Lag(id, committed, end, lag, owners.getOrDefault(id, "")));
+                lags.add(
+                        new Lag(
+                                id,
+                                committed,
+                                end,
+                                lag,
+                                owners.getOrDefault(id, ""),
+                                lag != Lag.UNKNOWN && committed > partition.logEnd()));
             }
         }
         return List.copyOf(lags);

@@ -40,14 +40,21 @@ final class KeysFold implements Copyable {
     private final LinkedHashMap<Key, KeyPlace> places = new LinkedHashMap<>();
     private final Map<String, SplitKey> byTopic = new TreeMap<>();
 
+    /// By topic, the keys that were written to two partitions: their texts by their hashes.
+    private final Map<String, Map<Long, String>> split = new TreeMap<>();
+
     private final Map<String, Deque<Written>> newest = new TreeMap<>();
     private final Map<String, Usage.Spread> spreads = new TreeMap<>();
 
-    /// The record keys of the app's producers, by the lower 32 bits of their hashes.
+    /// The texts of record keys, by the lower 32 bits of their hashes.
     private final LinkedHashMap<Integer, String> names = new LinkedHashMap<>();
 
     void named(String key) {
-        names.putLast(StandardCharsets.UTF_8.encode(key).hashCode(), key);
+        named(StandardCharsets.UTF_8.encode(key).hashCode(), key);
+    }
+
+    private void named(int hash, String key) {
+        names.putLast(hash, key);
         if (names.size() > KEYS_MAX) {
             names.pollFirstEntry();
         }
@@ -62,28 +69,52 @@ final class KeysFold implements Copyable {
             }
         }
         spreads.remove(batch.topic());
-        batch.keys().forEach(key -> written(key, place));
+        for (int i = 0; i < batch.keys().size(); i++) {
+            long hash = batch.keys().get(i);
+            if (!batch.keyName(i).isEmpty()) {
+                named((int) hash, batch.keyName(i));
+            }
+            written(hash, place);
+        }
     }
 
     private void written(long hash, KeyPlace now) {
         KeyPlace before = places.put(new Key(now.id().topic(), hash), now);
         if (before != null && !before.id().equals(now.id())) {
-            byTopic.putIfAbsent(now.id().topic(), new SplitKey(before, now));
+            split(hash, before, now);
         }
         if (places.size() > KEYS_MAX) {
             places.pollFirstEntry();
         }
     }
 
+    private void split(long hash, KeyPlace before, KeyPlace now) {
+        String topic = now.id().topic();
+        SplitKey known = byTopic.get(topic);
+        Map<Long, String> keys = split.computeIfAbsent(topic, _ -> new LinkedHashMap<>());
+        if (keys.size() < KEYS_MAX
+                && keys.putIfAbsent(hash, names.getOrDefault((int) hash, "")) == null) {
+            byTopic.put(
+                    topic,
+                    new SplitKey(
+                            known == null ? before : known.first(),
+                            known == null ? now : known.second(),
+                            List.copyOf(keys.values()),
+                            now.atMs()));
+        }
+    }
+
     void topicDeleted(String topic) {
         places.keySet().removeIf(key -> key.topic().equals(topic));
         byTopic.remove(topic);
+        split.remove(topic);
         newest.remove(topic);
         spreads.remove(topic);
     }
 
     void forgetBefore(long ms) {
-        byTopic.values().removeIf(each -> each.second().atMs() < ms);
+        byTopic.values().removeIf(each -> each.atMs() < ms);
+        split.keySet().retainAll(byTopic.keySet());
     }
 
     List<SplitKey> view() {

@@ -2,6 +2,7 @@ package dev.vitrine.model.projection.fold;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientMetadata;
 import dev.vitrine.model.projection.snapshot.ClientRole;
 import dev.vitrine.model.projection.snapshot.Copyable;
@@ -104,14 +105,14 @@ final class OutsideClientFold implements Copyable {
         return group;
     }
 
-    /// `written` and `read` are the record counts from the client's account.
-    OutsideClient view(long written, long read) {
+    /// The counts and the present subscription come from the client's account.
+    OutsideClient view(String name, AccountsFold accounts) {
         return new OutsideClient(
                 clientId,
                 List.copyOf(writes),
-                List.copyOf(reads),
-                written,
-                read,
+                reads.stream().filter(topic -> !accounts.hasUnsubscribed(name, topic)).toList(),
+                accounts.count(name, ClientAccount.Count.WRITTEN),
+                accounts.count(name, ClientAccount.Count.FETCHED),
                 acks,
                 isIdempotent,
                 transactionalId,

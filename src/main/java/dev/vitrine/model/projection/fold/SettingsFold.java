@@ -75,11 +75,17 @@ public final class SettingsFold implements Copyable {
     /// The effective `min.insync.replicas` of a partition in a snapshot, capped at the number of
     /// replicas.
     public static int minInSyncOf(Snapshot snapshot, Snapshot.PartitionView partition) {
-        Snapshot.TopicView topic = snapshot.topic(partition.id().topic());
+        return Math.min(
+                askedMinInSync(snapshot, partition.id().topic()), partition.replicas().size());
+    }
+
+    /// The value of `min.insync.replicas` for a topic, also if it has fewer replicas.
+    public static int askedMinInSync(Snapshot snapshot, String name) {
+        Snapshot.TopicView topic = snapshot.topic(name);
         String own = topic == null ? null : topic.configs().get(MIN_INSYNC_REPLICAS);
         return minInSyncOf(
                 own == null ? snapshot.diagnostics().obstacles().minInSync() : own,
-                partition.replicas().size());
+                Integer.MAX_VALUE);
     }
 
     /// Parses a `min.insync.replicas` value and caps it at the number of replicas. Returns 1 if the

@@ -32,11 +32,13 @@ public final class TopicUsesFold implements Copyable {
 
     private final LinkedHashMap<String, TopicUse> uses = new LinkedHashMap<>();
     private final ClientsFold clients;
+    private final AccountsFold accounts;
     private @Nullable List<TopicUse> view;
     private long nextForgetMs;
 
-    public TopicUsesFold(ClientsFold clients) {
+    public TopicUsesFold(ClientsFold clients, AccountsFold accounts) {
         this.clients = clients;
+        this.accounts = accounts;
     }
 
     public void started(Event.ClientStarted event) {
@@ -78,6 +80,7 @@ public final class TopicUsesFold implements Copyable {
         } else {
             reads = with(reads, about);
         }
+        reads = reads.stream().filter(topic -> !accounts.hasUnsubscribed(name, topic)).toList();
         put(
                 before == null
                         ? new TopicUse(

@@ -71,7 +71,7 @@ public final class UsageFold implements Copyable {
             case Event.GroupMemberLeft e ->
                     Optional.ofNullable(groups.member(e.group(), e.memberId()))
                             .ifPresent(member ->
-                                    with(member.clientId(), ClientActivityFold::leftGroup));
+                                    with(member.clientId(), client -> client.leftGroup(e.why())));
 
             case Event.TopicDeleted e
                     when topics.identity(e.topic())

@@ -198,7 +198,7 @@ final class HeadlineRules {
     }
 
     /// A headline that puts an outcome before its side effects, such as a rebalance. Empty if the
-    /// latest headline is too late to be a side effect, or is routine news.
+    /// latest headline is too late to be a side effect, is routine news, or names keys that moved.
     private static Optional<Headline> outcomeBeforeSideEffect(
             ActionOutcome outcome, Optional<Headline> latest) {
         Headline first = Headline.of(outcome);
@@ -207,7 +207,8 @@ final class HeadlineRules {
             return Optional.of(first);
         }
         if (other.atMs() > outcome.atMs() + SIDE_EFFECT_MS
-                || (other.news() != null && other.news().kind().isRoutine())) {
+                || (other.news() != null && other.news().kind().isRoutine())
+                || (other.finding() != null && other.finding().kind() == Finding.Kind.KEY_MOVED)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -32,6 +32,8 @@ public record Cause(
         CLIENT_GONE,
         CLIENT_PAUSED,
         CLIENT_SLOW,
+        /// The requests of a consumer show that it makes no progress.
+        CLIENT_STANDS,
         /// Most records of a topic have one key.
         HOT_KEY,
         /// A member sends heartbeats, and does not take part in a rebalance.

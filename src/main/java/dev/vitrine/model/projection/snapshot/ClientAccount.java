@@ -1,12 +1,13 @@
 package dev.vitrine.model.projection.snapshot;
 
-import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Accounts.ClientChange;
 
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The brokers' observations of one client, across all its starts.
 ///
@@ -17,7 +18,8 @@ import java.util.function.Predicate;
 /// @param tallies the record counts by partition
 /// @param errors the number of responses with each error, by keys such as `NOT_ENOUGH_REPLICAS
 ///   (Produce)`
-/// @param departures how often it ceased to be a group member, by reason
+/// @param keys the texts of the sampled record keys, as far as they are known
+/// @param changes what its requests have changed, the newest last
 /// @param sinceMs the time of its first connection
 public record ClientAccount(
         String name,
@@ -29,7 +31,8 @@ public record ClientAccount(
         Map<Count, Long> counts,
         Map<TopicPartition, Tally> tallies,
         Map<String, Long> errors,
-        Map<Reason, Long> departures,
+        List<String> keys,
+        List<ClientChange> changes,
         long sinceMs,
         ClientTimes times) {
     /// The maximum number of distinct record keys that are counted.
@@ -48,8 +51,6 @@ public record ClientAccount(
         /// The written records, summed over all tallies. Like [#FETCHED], it also includes records
         /// whose partition no event names.
         WRITTEN,
-        /// Produce requests whose records were created just after the previous response.
-        AFTER_ANSWER,
         /// Produce requests that have a record timestamp, and so a known record age.
         AGES,
         AGE_MS_SUM,
@@ -73,6 +74,25 @@ public record ClientAccount(
         TRANSACTIONS,
         COMMITTED_TRANSACTIONS,
         ABORTED_TRANSACTIONS
+    }
+
+    /// Whether it has asked for a producer id, and has not got one. A broker notices that a client
+    /// has left only when it responds. So a late response to a client that has left counts as no
+    /// response.
+    public boolean lacksProducerId() {
+        return count(Count.PRODUCER_ID_REQUESTS) > 0
+                && (count(Count.PRODUCER_IDS) == 0
+                        || (!times.isConnected()
+                                && count(Count.PRODUCE_REQUESTS) == 0
+                                && count(Count.PRODUCER_ID_WAIT_MS) >= RecordTotals.STUCK_MS));
+    }
+
+    /// Whether it reads a topic at present. Without a subscription, each fetched topic counts.
+    public boolean reads(String topic) {
+        return subscribed.isEmpty()
+                ? Stream.concat(assigned.stream(), fetched().keySet().stream())
+                        .anyMatch(id -> id.topic().equals(topic))
+                : subscribed.contains(topic);
     }
 
     /// The tallies of the partitions in which it has stored records.

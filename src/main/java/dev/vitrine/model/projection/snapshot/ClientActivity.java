@@ -1,5 +1,6 @@
 package dev.vitrine.model.projection.snapshot;
 
+import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
 
 import org.jspecify.annotations.Nullable;
@@ -41,8 +42,23 @@ public record ClientActivity(
     /// A consumer that has not fetched a partition for this long no longer counts as its reader.
     private static final long READER_IDLE_MS_MAX = 10_000;
 
-    /// @param rejoins how often it was out of the group and joined again on the same connection
-    public record Membership(int rejoins, long rejoinedAtMs) {}
+    /// @param rejoins how often it was out of the group and joined again on the same connection.
+    ///   For an outside client, see [#isFailure]
+    public record Membership(int rejoins, long rejoinedAtMs) {
+        /// Whether Kafka's Java client has left because its program did not poll in time.
+        public static boolean isPollTimeout(Reason why) {
+            return why instanceof Reason.MemberRequested(String message)
+                    && message.contains("poll timeout");
+        }
+
+        /// Whether the member has missed a time limit. A correct program may leave in any other
+        /// way.
+        public static boolean isFailure(Reason why) {
+            return why instanceof Reason.MemberSessionTimedOut
+                    || why instanceof Reason.RebalanceTimedOut
+                    || isPollTimeout(why);
+        }
+    }
 
     public boolean hasLeft() {
         return leftAtMs != NEVER;

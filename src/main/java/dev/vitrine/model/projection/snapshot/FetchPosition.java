@@ -8,19 +8,21 @@ import org.jspecify.annotations.Nullable;
 /// has processed.
 ///
 /// @param start the offset of its first fetch
-/// @param position the next offset that it has not received
-/// @param records the number of records that it has received
+/// @param position the next offset that it has not taken. For an outside consumer, only its next
+///   fetch shows that
+/// @param sent the offset after the last record that a broker has sent to it
+/// @param records the number of records that brokers have sent to it
 /// @param logStart the log start offset at its first fetch
 /// @param sinceMs the time of its first fetch
 /// @param movedAtMs when its position last changed
 /// @param fetchedAtMs the time of the newest response
 /// @param jump null unless its offset was out of range
-
 public record FetchPosition(
         TopicPartition id,
         Origin origin,
         long start,
         long position,
+        long sent,
         long records,
         long logStart,
         long sinceMs,

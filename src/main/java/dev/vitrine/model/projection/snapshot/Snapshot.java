@@ -787,9 +787,21 @@ public record Snapshot(
     /// @param lag high watermark minus committed offset, never below zero; [#UNKNOWN] without a
     ///   commit
     /// @param memberId the partition's owner; empty if it has none
+    /// @param isBeyondEnd whether the commit is after the end of the log
     public record Lag(
-            TopicPartition id, long committed, long highWatermark, long lag, String memberId) {
+            TopicPartition id,
+            long committed,
+            long highWatermark,
+            long lag,
+            String memberId,
+            boolean isBeyondEnd) {
         public static final long UNKNOWN = -1;
+
+        /// A lag whose commit lies within the log.
+        public Lag(
+                TopicPartition id, long committed, long highWatermark, long lag, String memberId) {
+            this(id, committed, highWatermark, lag, memberId, false);
+        }
 
         /// This lag at an earlier moment, when the group had committed less or the log was shorter.
         ///
@@ -1129,6 +1141,12 @@ public record Snapshot(
             return all.get(partition);
         }
         return first(all, view -> view.id().partition() == partition);
+    }
+
+    /// The log of a partition's leader; null if there is none.
+    public @Nullable ReplicaView leaderLog(TopicPartition id) {
+        PartitionView partition = partition(id);
+        return partition == null ? null : partition.log(partition.leader());
     }
 
     public @Nullable ClientView client(String name) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param stored the records that a leader has appended, whether or not the client got a response
 /// @param storedAgain the stored records that the log already had
-/// @param fetched the records in the responses to its fetches. Its program may have received fewer
+/// @param fetched the records that it has taken from the answers to its fetches, as a later fetch
+///   or commit shows. Its program may have processed fewer
 /// @param fetchedAgain the fetched records that it had fetched before
 /// @param committed the committed offset of its group; [#NO_COMMIT] if the group has none
 /// @param reads null before its first fetch
@@ -25,21 +26,24 @@ public record Tally(
     public static final Tally NOTHING = new Tally(0, 0, 0, 0, NO_COMMIT, null);
 
     /// @param first the offset of its first fetch
-    /// @param next the offset after the last record that it got
-    /// @param highest the offset after the furthest record that it got
-    /// @param firstRecordAtMs [ClientActivity#NEVER] before it has got a record
-    /// @param repeats null until the consumer seeks back and fetches records again
+    /// @param next the offset after the last record that it has taken
+    /// @param highest the offset after the furthest record that it has taken
+    /// @param sent the offset after the last record of the newest answer
+    /// @param untaken the records from `next` to `sent`. A library may drop them
+    /// @param repeats null until the consumer asks for records that it was sent before
     public record Reads(
-            long first, long next, long highest, long firstRecordAtMs, @Nullable Repeats repeats) {}
+            long first,
+            long next,
+            long highest,
+            long sent,
+            long untaken,
+            @Nullable Repeats repeats) {}
 
-    /// How often a consumer went back to an earlier offset, and fetched records again.
+    /// How often in a row a consumer has asked for an offset that it was sent before.
     ///
-    /// @param times the total number of rewinds
-    /// @param offset the target of the last rewind
-    /// @param inRow the number of consecutive rewinds to that offset
-    /// @param sinceMs the time of the first of these consecutive rewinds
-    /// @param atMs the time of the last rewind
-    public record Repeats(long times, long offset, long inRow, long sinceMs, long atMs) {}
+    /// @param sinceMs the time of the first of these fetches
+    /// @param atMs the time of the last one
+    public record Repeats(long offset, long inRow, long sinceMs, long atMs) {}
 
     public @Nullable Repeats repeats() {
         return reads == null ? null : reads.repeats;
@@ -64,40 +68,62 @@ public record Tally(
         return new Tally(stored, storedAgain, fetched, fetchedAgain, offset, reads);
     }
 
-    public Tally afterFetch(OffsetUse got, long atMs) {
-        Reads before =
-                reads == null
-                        ? new Reads(got.from(), got.from(), got.from(), ClientActivity.NEVER, null)
-                        : reads;
+    /// Counts the records below `offset` as taken, if the newest answer had them.
+    public Tally afterTaking(long offset) {
+        if (reads == null || offset <= reads.next || offset > reads.sent) {
+            return this;
+        }
+        long records =
+                offset == reads.sent ? reads.untaken : Math.min(reads.untaken, offset - reads.next);
         long again =
                 Math.clamp(
-                        Math.min(got.to(), before.highest) - Math.max(got.from(), before.first),
+                        Math.min(offset, reads.highest) - Math.max(reads.next, reads.first),
                         0,
-                        got.records());
-        Reads after =
-                new Reads(
-                        before.first,
-                        got.to(),
-                        Math.max(before.highest, got.to()),
-                        before.firstRecordAtMs == ClientActivity.NEVER && got.records() > 0
-                                ? atMs
-                                : before.firstRecordAtMs,
-                        again > 0 && got.from() < before.next
-                                ? repeated(before.repeats, got.from(), atMs)
-                                : before.repeats);
+                        records);
         return new Tally(
                 stored,
                 storedAgain,
-                fetched + got.records(),
+                fetched + records,
                 fetchedAgain + again,
                 committed,
-                after);
+                new Reads(
+                        reads.first,
+                        offset,
+                        Math.max(reads.highest, offset),
+                        reads.sent,
+                        reads.untaken - records,
+                        reads.repeats));
+    }
+
+    /// Notes the answer to a fetch. Its records do not count as fetched yet.
+    public Tally afterAnswer(OffsetUse got, long atMs) {
+        Reads before =
+                reads == null
+                        ? new Reads(got.from(), got.from(), got.from(), got.from(), 0, null)
+                        : reads;
+        Repeats repeats =
+                got.records() > 0 && got.from() < before.sent
+                        ? repeated(before.repeats, got.from(), atMs)
+                        : before.repeats;
+        return new Tally(
+                stored,
+                storedAgain,
+                fetched,
+                fetchedAgain,
+                committed,
+                new Reads(
+                        before.first,
+                        got.from(),
+                        before.highest,
+                        got.to(),
+                        got.records(),
+                        repeats));
     }
 
     private static Repeats repeated(@Nullable Repeats before, long offset, long atMs) {
         return before != null && before.offset == offset
-                ? new Repeats(before.times + 1, offset, before.inRow + 1, before.sinceMs, atMs)
-                : new Repeats(before == null ? 1 : before.times + 1, offset, 1, atMs, atMs);
+                ? new Repeats(offset, before.inRow + 1, before.sinceMs, atMs)
+                : new Repeats(offset, 1, atMs, atMs);
     }
 
     /// Adds the fetches of a later consumer that has turned out to be the same client.
@@ -109,7 +135,8 @@ public record Tally(
                                 reads.first,
                                 later.reads.next,
                                 Math.max(reads.highest, later.reads.highest),
-                                reads.firstRecordAtMs,
+                                later.reads.sent,
+                                later.reads.untaken,
                                 reads.repeats);
         return new Tally(
                 stored,

@@ -61,8 +61,13 @@ public record Usage(
     /// @param partitions how many the topic had then
     public record KeyPlace(String client, TopicPartition id, int partitions, long atMs) {}
 
-    /// One key was written to two partitions.
-    public record SplitKey(KeyPlace first, KeyPlace second) {}
+    /// The keys of a topic that were written to two partitions.
+    ///
+    /// @param first where the first such key was before
+    /// @param second where it went then
+    /// @param names the text of each key; empty for a key whose text is not known
+    /// @param atMs when the newest of these keys went to its second partition
+    public record SplitKey(KeyPlace first, KeyPlace second, List<String> names, long atMs) {}
 
     /// How the newest records of a topic are distributed over its partitions.
     ///
@@ -74,9 +79,12 @@ public record Usage(
         }
     }
 
-    /// @param name the key's text; empty unless a producer of the app has sent it, because brokers'
-    ///   events have only hashes of keys
-    public record HotKey(TopicPartition id, String name) {}
+    /// @param name the key's text; empty if it is not known, as in an old recording
+    public record HotKey(TopicPartition id, String name) {
+        public Message text() {
+            return name.isEmpty() ? Message.of("the same key") : Message.of("the key “%s”", name);
+        }
+    }
 
     /// Records that a leader acknowledged, and that the current leader does not have.
     ///

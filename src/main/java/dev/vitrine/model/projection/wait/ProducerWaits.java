@@ -6,10 +6,9 @@ import dev.vitrine.engine.config.QuotaKey;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.LinkEnd;
-import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
+import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientMetadata;
 import dev.vitrine.model.projection.snapshot.NumberedName;
-import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
@@ -83,7 +82,12 @@ public record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits p
         if (transactionalId != null) {
             reasons.addAll(partitions.ofTransactionCoordinator(transactionalId));
         }
-        if (lacksProducerId(producer.name()) && !nodes.noController().isEmpty()) {
+        if (snapshot.usage()
+                        .accounts()
+                        .of(producer.name())
+                        .filter(ClientAccount::lacksProducerId)
+                        .isPresent()
+                && !nodes.noController().isEmpty()) {
             reasons.add(
                     State.of(
                             Message.of("%s gets no producer id", producer.name()),
@@ -121,23 +125,6 @@ public record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits p
                                 Message.of("%s gets no metadata", producer.name()),
                                 new Subject.OfClient(producer.name()),
                                 causes.stream().distinct().toList()));
-    }
-
-    /// Whether a client has asked for a producer id, and has not got one. A broker notices that a
-    /// client has left only when it responds. So a late response to a client that has left counts
-    /// as no response.
-    public boolean lacksProducerId(String client) {
-        return snapshot.usage()
-                .accounts()
-                .of(client)
-                .filter(each -> each.count(Count.PRODUCER_ID_REQUESTS) > 0)
-                .filter(each ->
-                        each.count(Count.PRODUCER_IDS) == 0
-                                || (!each.times().isConnected()
-                                        && each.count(Count.PRODUCE_REQUESTS) == 0
-                                        && each.count(Count.PRODUCER_ID_WAIT_MS)
-                                                >= RecordTotals.STUCK_MS))
-                .isPresent();
     }
 
     public List<PartitionView> written(ClientView producer) {

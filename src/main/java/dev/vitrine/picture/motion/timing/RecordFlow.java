@@ -355,7 +355,7 @@ public final class RecordFlow {
                                 now,
                                 client,
                                 id,
-                                new Snapshot.Range(is.position() - count, is.position()),
+                                new Snapshot.Range(is.sent() - count, is.sent()),
                                 atMs));
             }
         }

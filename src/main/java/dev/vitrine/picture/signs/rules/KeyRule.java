@@ -41,14 +41,22 @@ final class KeyRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         picks(replica, notes);
-        if (!notes.scene().shows(Sign.MOVED) && !notes.scene().shows(Sign.KEY_ORDER)) {
+        boolean hasMovedKeys = notes.scene().hasMovedKeys(replica.id().topic());
+        if (!hasMovedKeys
+                && !notes.scene().shows(Sign.MOVED)
+                && !notes.scene().shows(Sign.KEY_ORDER)) {
             return;
         }
         KeyedRecords keyed = new KeyedRecords(notes.scene(), notes.contents());
         Notes.runs(
                         replica.cells(),
                         cell ->
-                                notes.scene().shows(Sign.MOVED, replica.id(), cell.offset())
+                                hasMovedKeys
+                                                || notes.scene()
+                                                        .shows(
+                                                                Sign.MOVED,
+                                                                replica.id(),
+                                                                cell.offset())
                                         ? moved(replica, keyed.in(cell), keyed)
                                         : null)
                 .forEach(notes::addAnyway);

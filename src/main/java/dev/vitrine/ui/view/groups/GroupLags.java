@@ -89,7 +89,7 @@ final class GroupLags {
         long most = scale(samples);
         String words =
                 shown.stream().allMatch(series -> now(series) == Lag.UNKNOWN)
-                        ? say("no offset committed yet")
+                        ? LagText.missing(group.lags())
                         : say(
                                 "full height: %s {record|records} · last %s s",
                                 NumberFormats.grouped(most),

@@ -60,7 +60,7 @@ record WaitLine(
     /// @param explained the states whose causes are already listed
     private record Lines(Snapshot snapshot, List<WaitLine> all, Set<Wait> explained) {
         void add(Finding finding) {
-            boolean hasAdvice = !finding.details().isEmpty();
+            boolean hasAdvice = !finding.secondLine().isEmpty();
             int place = all.size();
             addState(
                     new Wait.State(
@@ -76,7 +76,7 @@ record WaitLine(
                                 1,
                                 place,
                                 "",
-                                say(finding.details()),
+                                say(finding.secondLine()),
                                 "",
                                 "",
                                 finding.about(),

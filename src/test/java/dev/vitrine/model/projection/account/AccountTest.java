@@ -115,6 +115,12 @@ final class AccountTest extends EventsByHand {
                     .answer("Fetch", "NONE", use(OffsetUse.Kind.FETCHED, from, to));
         }
 
+        Connection commit(long offset) {
+            askGroup("OffsetCommit");
+            emit(new Event.OffsetCommitted(1, now, "billing", "orders", 0, offset, now, false));
+            return answer("OffsetCommit", "NONE");
+        }
+
         Connection write(int at) {
             return send("Produce", "", new Sender("", "", Sender.NO_PRODUCER_ID, "all", 0, 1L))
                     .answer("Produce", "NONE", use(OffsetUse.Kind.ACKNOWLEDGED, at, at + 1));
@@ -126,7 +132,7 @@ final class AccountTest extends EventsByHand {
     }
 
     private static OffsetUse use(OffsetUse.Kind kind, int from, int to) {
-        return new OffsetUse(kind, "orders", 0, from, to, to - from, List.of());
+        return new OffsetUse(kind, "orders", 0, from, to, to - from);
     }
 
     private void pass(long ms) {
@@ -154,7 +160,11 @@ final class AccountTest extends EventsByHand {
     @Test
     void clientsWithOneIdHaveAnAccountEach() {
         new Connection(ID).write(0).write(1);
-        new Connection(ID).ask("Metadata", "UNKNOWN_TOPIC_OR_PARTITION").join().fetch(0, 2);
+        new Connection(ID)
+                .ask("Metadata", "UNKNOWN_TOPIC_OR_PARTITION")
+                .join()
+                .fetch(0, 2)
+                .fetch(2, 2);
         assertThat(account(ID))
                 .contains("It wrote 2 records", "It opened 1 connection", "metadata 0 times")
                 .doesNotContain("fetched", "billing", "UNKNOWN_TOPIC");
@@ -186,7 +196,7 @@ final class AccountTest extends EventsByHand {
         new Connection(ID).write(0).close();
         pass(60_000);
         assertThat(account(ID)).contains("It wrote 1 record");
-        new Connection(ID).join().fetch(0, 1);
+        new Connection(ID).join().fetch(0, 1).fetch(1, 1);
         assertThat(account(ID)).contains("It fetched 1 record").doesNotContain("wrote");
     }
 
@@ -197,7 +207,7 @@ final class AccountTest extends EventsByHand {
     }
 
     @Test
-    void aConsumerThatLeftAtOnceHasItsTimesAndBothCauses() {
+    void aConsumerThatLeftAtOnceHasItsTimesAndHasTakenNothing() {
         Connection ann = new Connection("ann");
         now += 3_000;
         ann.join().fetch(0, 10).close();
@@ -206,17 +216,56 @@ final class AccountTest extends EventsByHand {
                 .contains(
                         "It connected 8 s ago. It got its first partitions after 3 s.",
                         "Its last connection closed 20 ms after its first fetch.",
-                        "left within a second",
-                        "Call poll() in a loop",
-                        "enable.auto.commit");
+                        "had 10 more, and no request shows that it took them",
+                        "It fetched 0 records");
     }
 
     @Test
-    void aConsumerThatStayedIsNotToldToPoll() {
-        Connection ann = new Connection("ann").join().fetch(0, 10);
+    void aConsumerThatTookRecordsAndLeftHasNoCommit() {
+        Connection ann = new Connection("ann").join().fetch(0, 10).fetch(10, 10);
         pass(4_000);
         ann.close();
-        assertThat(why("ann")).contains("has never committed").doesNotContain("loop");
+        assertThat(why("ann")).contains("has no commit for orders-0").doesNotContain("problem:");
+    }
+
+    @Test
+    void theHistoryHasEachChangeWithBeforeAndAfter() {
+        Connection ann = new Connection("ann").join().fetch(0, 10);
+        for (long offset : new long[] {1, 2, 3, 4, 6, 7}) {
+            ann.commit(offset);
+        }
+        ann.fetch(2, 10).commit(3);
+        assertThat(account("ann"))
+                .containsSubsequence(
+                        "Its group gave it orders-0.",
+                        "It began to fetch at these offsets: orders-0 at 0.",
+                        "It committed orders-0 at 7 (in 6 steps). In its largest step, it committed"
+                                + " 6 after 4 in orders-0. A commit covers all records before it.",
+                        "It moved its fetch offset: orders-0 from 7 to 2.",
+                        "It committed orders-0 from 7 to 3.");
+    }
+
+    @Test
+    void theCommitOfAnotherMemberIsNotInTheAccount() {
+        new Connection("ann").join().fetch(0, 10).commit(4);
+        new Connection("ben").join().fetch(4, 10).commit(9);
+        assertThat(account("ann")).contains("orders-0 at 4").doesNotContain("to 9");
+        assertThat(account("ben")).contains("orders-0 from 4 to 9");
+    }
+
+    @Test
+    void anAdministratorsChangesAreInItsAccount() {
+        Connection admin = new Connection("admin").send("CreatePartitions", "", null);
+        partition("orders", 1, ALL, 1, 0, Reason.NONE);
+        partition("orders", 2, ALL, 1, 0, Reason.NONE);
+        admin.answer("CreatePartitions", "NONE").send("IncrementalAlterConfigs", "", null);
+        emit(new Event.ConfigChanged(1, now, "topic orders", "retention.ms", "1000"));
+        admin.answer("IncrementalAlterConfigs", "NONE");
+        partition("orders", 3, ALL, 1, 0, Reason.NONE);
+        assertThat(account("admin"))
+                .containsSubsequence(
+                        "partitions: orders from 1 to 3.",
+                        "orders retention.ms from nothing to 1000.");
     }
 
     @Test
@@ -298,11 +347,9 @@ final class AccountTest extends EventsByHand {
                     new Event.GroupMemberLeft(
                             1, now, "billing", "ann", new Reason.MemberRequested("reason " + i)));
         }
-        assertThat(account("ann").lines().toList())
-                .hasSize(Account.LINES_MAX)
-                .last()
-                .asString()
-                .matches("\\d+ more lines are left out.");
+        assertThat(account("ann"))
+                .contains("10 earlier changes are left out.", "reason 15")
+                .doesNotContain("reason 8");
     }
 
     @Test
@@ -323,7 +370,7 @@ final class AccountTest extends EventsByHand {
         new Connection("kafka-python-producer-1").write(0).declare(Map.of("acks", "1"));
         new Connection("kafkajs").fetch(0, 1);
         assertThat(why("kafka-python-producer-1")).contains("Its requests have acks=1.");
-        assertThat(why("kafkajs")).contains("[fromBeginning]").doesNotContain("assign()");
+        assertThat(why("kafkajs")).contains("[eachMessage]").doesNotContain("poll()");
     }
 
     @Test
@@ -345,9 +392,7 @@ final class AccountTest extends EventsByHand {
                 .fetch(5, 5);
         new Connection("shop", "@platformatic/kafka 1.35.0").ask("InitProducerId", "NONE").close();
         pass(2_000);
-        assertThat(why("kafkajs"))
-                .contains("fromBeginning=false does that")
-                .doesNotContain("auto.offset.reset");
+        assertThat(why("kafkajs")).contains("[fromBeginning]").doesNotContain("auto.offset.reset");
         assertThat(why("shop")).contains("left without sending").doesNotContain("flush()");
     }
 }

@@ -109,6 +109,21 @@ final class BrokerLookAlikesTest extends ScriptedPrograms {
     }
 
     @Test
+    @LookAlikeOf(Kind.CANNOT_JOIN)
+    void aConsumerWithoutACoordinatorIsATroubleBeforeItsGroupExists() {
+        addTopic(OffsetsTopic.NAME, 0);
+        partition(OffsetsTopic.NAME, 0, List.of(2), 2, 1, Reason.NONE);
+        connect("ann");
+        askGroup("ann", "FindCoordinator");
+        pass(4_000);
+        assertThat(said(Kind.CANNOT_JOIN)).doesNotContain("broker 2 is down");
+
+        kill(2);
+        assertThat(said(Kind.CANNOT_JOIN))
+                .contains("problem: ann cannot join the group billing, because broker 2 is down");
+    }
+
+    @Test
     @LookAlikeOf(Kind.NO_COORDINATOR)
     void aDeadLeaderOfTheRecordsIsNotTheCoordinator() {
         addTopic(OffsetsTopic.NAME, 0);

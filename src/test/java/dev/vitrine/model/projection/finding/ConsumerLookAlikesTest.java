@@ -8,10 +8,13 @@ import dev.vitrine.engine.event.OffsetUse;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TransactionState;
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.news.Headline;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -23,50 +26,49 @@ final class ConsumerLookAlikesTest extends ScriptedPrograms {
     }
 
     @Test
-    @LookAlikeOf({Kind.ALL_COMMITTED, Kind.BEGAN_AT_END})
+    @LookAlikeOf(Kind.OF_ACCOUNT)
     void aCommitAfterAStartAtTheEndIsNotItsCause() {
         join("ann", 0);
         read("ann", OffsetUse.Kind.LISTED_END, 10, 10);
         read("ann", OffsetUse.Kind.FETCHED, 10, 10);
         commit(10);
         pass(2_000);
-        assertThat(said(Kind.ALL_COMMITTED)).isEmpty();
+        assertThat(remarked("has got no record")).isEmpty();
 
         join("ben", 0);
         read("ben", OffsetUse.Kind.LISTED_END, 10, 10);
         read("ben", OffsetUse.Kind.FETCHED, 10, 10);
         pass(2_000);
-        assertThat(said(Kind.BEGAN_AT_END)).contains("ann began").doesNotContain("ben");
-        // A new group alone would begin at the end again.
-        assertThat(said(Kind.ALL_COMMITTED))
-                .contains("ben has got no record", "auto.offset.reset=earliest");
+        assertThat(remarked("began at the end")).contains("ann began").doesNotContain("ben");
+
+        assertThat(remarked("has got no record")).contains("ben has got no record", "[group.id]");
     }
 
     @Test
-    @LookAlikeOf(Kind.ALL_COMMITTED)
+    @LookAlikeOf(Kind.OF_ACCOUNT)
     void aPartitionThatWasNeverFetchedIsNotCommitted() {
         addPartition("orders", 1, 10);
         join("ann", 0, 1);
         commit(10);
         read("ann", OffsetUse.Kind.FETCHED, 10, 10);
         pass(2_000);
-        assertThat(said(Kind.ALL_COMMITTED)).isEmpty();
+        assertThat(remarked("has got no record")).isEmpty();
 
         join("ann", 0);
-        assertThat(said(Kind.ALL_COMMITTED)).contains("ann has got no record");
+        assertThat(remarked("has got no record")).contains("ann has got no record");
     }
 
     @Test
-    @LookAlikeOf(Kind.JUMPED)
+    @LookAlikeOf(Kind.OF_ACCOUNT)
     void neitherASeekNorAnOffsetBeyondTheEndIsRetention() {
         join("ann", 0);
         read("ann", OffsetUse.Kind.FETCHED, 0, 2);
         read("ann", OffsetUse.Kind.FETCHED, 6, 10);
-        assertThat(said(Kind.JUMPED)).isEmpty();
+        assertThat(remarked("jumped")).isEmpty();
 
         read("ann", OffsetUse.Kind.OUT_OF_RANGE, 50, 50);
         read("ann", OffsetUse.Kind.FETCHED, 10, 10);
-        assertThat(said(Kind.JUMPED)).contains("beyond the end").doesNotContain("retention.ms");
+        assertThat(remarked("jumped")).contains("the log did not have").doesNotContain("deleted");
     }
 
     @Test
@@ -116,19 +118,18 @@ final class ConsumerLookAlikesTest extends ScriptedPrograms {
     }
 
     @Test
-    @LookAlikeOf({Kind.SAME_PARTITIONS, Kind.CHOSE_PARTITIONS})
+    @LookAlikeOf(Kind.OF_ACCOUNT)
     void membersThatHandOverAPartitionDidNotCallAssign() {
         for (String member : List.of("ann", "ben")) {
             join(member, 0);
             read(member, OffsetUse.Kind.FETCHED, 0, 10);
         }
-        assertThat(said(Kind.SAME_PARTITIONS)).isEmpty();
-        assertThat(said(Kind.CHOSE_PARTITIONS)).isEmpty();
+        assertThat(remarked("both fetched")).isEmpty();
 
         readWithoutJoining("cy");
-        assertThat(said(Kind.CHOSE_PARTITIONS)).contains("cy chose");
+        assertThat(remarked("both fetched")).isEmpty();
         readWithoutJoining("di");
-        assertThat(said(Kind.SAME_PARTITIONS)).contains("cy and di");
+        assertThat(remarked("both fetched")).contains("cy and di");
     }
 
     private void readWithoutJoining(String client) {
@@ -155,20 +156,56 @@ final class ConsumerLookAlikesTest extends ScriptedPrograms {
     }
 
     @Test
-    @LookAlikeOf(Kind.NOT_FETCHING)
-    void aConsumerThatRepeatsItsCommitIsNotToldToPoll() {
+    @LookAlikeOf(Kind.NO_PROGRESS)
+    void aCommitThatStandsSaysMoreThanAMissingFetch() {
         join("ann", 0);
         read("ann", OffsetUse.Kind.FETCHED, 0, 10);
-        pass(5_000);
+        read("ann", OffsetUse.Kind.FETCHED, 10, 10);
         askGroup("ann", "OffsetCommit");
         commit(5);
-        pass(5_000);
-        assertThat(said(Kind.NOT_FETCHING)).contains("[poll()]");
+        pass(9_000);
+        assertThat(remarked("has not fetched")).contains("[poll(), resume()]");
 
+        pass(3_000);
+        assertThat(remarked("has not fetched")).isEmpty();
+        assertThat(remarked("commit stands")).contains("up to offset 9", "at offset 5");
+    }
+
+    @Test
+    void aRecordThatTheLibraryDroppedDoesNotMakeACommitLookLate() {
+        join("ann", 0);
+        read("ann", OffsetUse.Kind.FETCHED, 0, 9);
+        read("ann", OffsetUse.Kind.FETCHED, 9, 10);
         askGroup("ann", "OffsetCommit");
-        commit(5);
-        assertThat(said(Kind.NOT_FETCHING)).isEmpty();
-        assertThat(said(Kind.COMMIT_STANDS)).contains("at offset 5 for 5 s");
+        commit(9);
+        pass(20_000);
+        assertThat(remarked("commit")).isEmpty();
+    }
+
+    @Test
+    void theSentenceStaysWithAMemberThatDoesNotFetchWhileItsLagGrows() {
+        join("ann", 0);
+        read("ann", OffsetUse.Kind.FETCHED, 10, 10);
+        commit(10);
+        pass(8_000);
+        List<String> sentences = new ArrayList<>();
+        for (long end = 10; end < 130; end += 2) {
+            emit(new Event.RecordsAppended(1, now, "orders", 0, end, end + 1, 0, 1, 100));
+            emit(new Event.HighWatermarkMoved(1, now, "orders", 0, end + 2));
+            pass(1_000);
+            Snapshot state = projector.snapshot();
+            Headline said = Headline.of(state, List.of(), Findings.of(state)).orElseThrow();
+            String form = (said.text() + " " + said.more()).replaceAll("\\d+", "#");
+            if (sentences.isEmpty() || !sentences.getLast().equals(form)) {
+                sentences.add(form);
+            }
+        }
+        assertThat(sentences)
+                .containsExactly(
+                        "ann has not fetched for # s. No other member reads its partitions"
+                                + " meanwhile.",
+                        "The group billing falls behind, with a lag of #, because ann has not"
+                            + " fetched for # s. In # s the logs grew by #, and its commits by #.");
     }
 
     @Test
@@ -178,7 +215,7 @@ final class ConsumerLookAlikesTest extends ScriptedPrograms {
         pass(20_000);
         cut(1, 2);
         pass(1_000);
-        assertThat(said(Kind.NOT_FETCHING)).contains("has not fetched for 21 s");
+        assertThat(remarked("has not fetched")).contains("has not fetched for 21 s");
     }
 
     @Test
@@ -188,6 +225,6 @@ final class ConsumerLookAlikesTest extends ScriptedPrograms {
         pass(1_000);
         cut(1, 2);
         pass(20_000);
-        assertThat(said(Kind.NOT_FETCHING)).isEmpty();
+        assertThat(remarked("has not fetched")).isEmpty();
     }
 }

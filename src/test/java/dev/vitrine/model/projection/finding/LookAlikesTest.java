@@ -22,21 +22,13 @@ final class LookAlikesTest extends EventsByHand {
     /// The kinds that need no look-alike, by reason.
     private static final Map<String, List<Kind>> EXEMPT =
             Map.of(
-                    "It names each cause that fits.",
+                    "It says what was seen, and names no cause in a program.",
                     List.of(
                             Kind.FENCED,
                             Kind.MEMBER_VANISHED,
-                            Kind.LEFT_WITHOUT_SENDING,
-                            Kind.NEVER_SENT,
-                            Kind.ASKED_AND_LEFT,
+                            Kind.GROUP_WAITS,
                             Kind.COMMIT_BEYOND_END,
-                            Kind.COMMIT_STANDS,
-                            Kind.FETCH_LOOP,
-                            Kind.UNCOMMITTED,
-                            Kind.COMMITS_ONE_BEHIND,
-                            Kind.NEVER_COMMITTED,
-                            Kind.KEY_SPLIT,
-                            Kind.HOT_PARTITION),
+                            Kind.KEY_SPLIT),
                     "It repeats the error, right or quota that the broker applied.",
                     List.of(Kind.DENIED, Kind.TOO_LARGE, Kind.REFUSED, Kind.THROTTLED),
                     "The witness of TruthTest checks each cause that it names.",
@@ -135,9 +127,6 @@ final class LookAlikesTest extends EventsByHand {
             emit(new Event.GroupMemberLeft(1, now, "billing", "ann", why));
             group("Empty", 2 * round + 2);
         }
-        assertThat(Findings.of(projector.snapshot()).all())
-                .map(Finding::kind)
-                .contains(Kind.REJOINS, Kind.REBALANCE_LOOP);
         return why("") + why("ann");
     }
 
@@ -149,9 +138,10 @@ final class LookAlikesTest extends EventsByHand {
                                 "RoundRobinAssigner",
                                 new Reason.MemberSessionTimedOut("session.timeout.ms", 6_000)))
                 .contains(
-                        "ended 6 times: it was removed after 6 s without a heartbeat."
-                                + " [sessionTimeout]",
-                        "breakpoint")
+                        "problem: ann has joined the group billing again 5 times",
+                        "problem: The group billing had",
+                        "6 times, last 0 s ago: Its membership ended: it was removed after 6 s"
+                                + " without a heartbeat. [sessionTimeout]")
                 .doesNotContain("max.poll", " left");
     }
 
@@ -167,10 +157,10 @@ final class LookAlikesTest extends EventsByHand {
     }
 
     @Test
-    void withoutAReasonBothCausesAreNamed() {
+    void aMemberThatLeavesAndJoinsByItselfIsNoProblem() {
         assertThat(afterDropOuts("range", new Reason.MemberRequested("")))
-                .contains("unsubscribes or closes, or when its work exceeds max.poll.interval.ms")
-                .doesNotContain("[max.poll");
+                .contains("6 times, last 0 s ago: Its membership ended: it left by itself.")
+                .doesNotContain("problem:", "max.poll");
     }
 
     @Test
@@ -178,7 +168,9 @@ final class LookAlikesTest extends EventsByHand {
         connect("ann", "range", "emails");
         connect("ann", "range", "orders");
         assertThat(why("ann"))
-                .contains("It subscribed to orders,", "Only an earlier subscription had emails.");
+                .containsSubsequence(
+                        "It subscribed to emails.",
+                        "It changed its subscription from emails to orders.");
     }
 
     private void assign(Map<String, List<Integer>> ann, Map<String, List<Integer>> ben) {
@@ -218,7 +210,7 @@ final class LookAlikesTest extends EventsByHand {
     }
 
     @Test
-    @LookAlikeOf({Kind.UNREAD_SUBSCRIPTION, Kind.SHARES_PARTITIONS})
+    @LookAlikeOf(Kind.UNREAD_SUBSCRIPTION)
     void differentSubscriptionsWithAReaderForEachAreNoProblem() {
         connect("ann", "range", "orders");
         connect("ben", "range", "emails");

@@ -126,13 +126,13 @@ final class ProducerLookAlikesTest extends ScriptedPrograms {
 
     @Test
     @LookAlikeOf(Kind.KEY_MOVED)
-    void aSecondProgramMayHaveMovedTheKeyToo() {
+    void aKeyThatMovedIsNamed() {
         write("shop", "1", "orders", 0, 0);
         addPartition("orders", 1, 0);
         connect("kiosk");
         write("kiosk", "1", "orders", 1, 0);
         assertThat(said(Kind.KEY_MOVED))
-                .contains("grew from 1 to 2", "choose partitions differently");
+                .contains("the key “null” in two partitions", "grew from 1 to 2");
     }
 
     @Test
@@ -149,6 +149,42 @@ final class ProducerLookAlikesTest extends ScriptedPrograms {
     }
 
     @Test
+    @LookAlikeOf(Kind.HOT_PARTITION)
+    void theTextNullIsAKey() {
+        addPartition("orders", 1, 0);
+        askAbout("shop", "orders");
+        for (int offset = 0; offset < 60; offset++) {
+            write("shop", "1", "orders", 0, offset);
+        }
+        assertThat(said(Kind.HOT_PARTITION)).contains("the key “null”").doesNotContain("no key");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.SETTING_LIMITED)
+    void aMinimumOfInSyncReplicasIsExplainedWhereItDoesNotAct() {
+        write("shop", "all", "orders", 0, 0);
+        assertThat(said(Kind.SETTING_LIMITED)).isEmpty();
+
+        emit(new Event.ConfigChanged(1, now, "topic orders", "min.insync.replicas", "4"));
+        assertThat(said(Kind.SETTING_LIMITED))
+                .contains("=4, but only 3 replicas", "lowers the minimum to 3");
+
+        emit(new Event.ConfigChanged(1, now, "topic orders", "min.insync.replicas", "2"));
+        write("shop", "1", "orders", 0, 1);
+        assertThat(said(Kind.SETTING_LIMITED)).contains("=2, but shop writes with acks=1");
+    }
+
+    @Test
+    @LookAlikeOf(Kind.FOLLOWER_DOWN)
+    void recordsWithAcksOneDoNotWaitForAFollower() {
+        write("shop", "1", "orders", 0, 0);
+        cut(1, 2);
+        assertThat(said(Kind.FOLLOWER_DOWN))
+                .contains("are acknowledged, but not copied")
+                .doesNotContain("have to wait");
+    }
+
+    @Test
     @LookAlikeOf(Kind.RECORDS_FAILED)
     void aTransactionalProducerMayGiveUpWithoutAnAbort() {
         emit(
@@ -161,6 +197,8 @@ final class ProducerLookAlikesTest extends ScriptedPrograms {
                         "",
                         Map.of("transactional.id", "till")));
         emit(new Event.ProducerProgressed(Event.OUTSIDE, now, "till", 3, 0, 3, 0));
-        assertThat(said(Kind.RECORDS_FAILED)).contains("An abort", "delivery.timeout.ms");
+        assertThat(said(Kind.RECORDS_FAILED))
+                .contains("gave up on 3 records")
+                .doesNotContain("abort");
     }
 }

@@ -28,6 +28,14 @@ public abstract class ScriptedPrograms extends EventsByHand {
                 .collect(Collectors.joining("\n"));
     }
 
+    /// The lines of accounts that are findings too, and have these words.
+    String remarked(String words) {
+        return Stream.of(Kind.OF_ACCOUNT, Kind.NO_PROGRESS)
+                .flatMap(kind -> said(kind).lines())
+                .filter(line -> line.contains(words))
+                .collect(Collectors.joining("\n"));
+    }
+
     protected void pass(long ms) {
         now += ms;
         applied(Reason.NONE);
@@ -100,7 +108,7 @@ public abstract class ScriptedPrograms extends EventsByHand {
                 "",
                 List.of(),
                 Event.Sender.member(""),
-                new OffsetUse(how, "orders", 0, from, to, to - from, List.of()));
+                new OffsetUse(how, "orders", 0, from, to, to - from));
     }
 
     /// Writes one record, always with the same key.
@@ -113,7 +121,14 @@ public abstract class ScriptedPrograms extends EventsByHand {
                 List.of(),
                 new Event.Sender("", "", Event.Sender.NO_PRODUCER_ID, acks),
                 new OffsetUse(
-                        OffsetUse.Kind.ACKNOWLEDGED, topic, partition, at, at + 1, 1, List.of(7L)));
+                        OffsetUse.Kind.ACKNOWLEDGED,
+                        topic,
+                        partition,
+                        at,
+                        at + 1,
+                        1,
+                        List.of(7L),
+                        List.of("null")));
     }
 
     protected void commit(long at) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Map;
 
-/// The tally counts what brokers see, and an imbalance is a trouble.
+/// The tally counts what brokers see.
 final class TallyTest extends ScriptedPrograms {
     private Tally tally(String client) {
         return projector
@@ -60,7 +60,10 @@ final class TallyTest extends ScriptedPrograms {
         store(3, 10, 78, Event.Sender.NO_PRODUCER_ID);
         assertThat(tally("shop")).returns(15L, Tally::stored).returns(5L, Tally::storedAgain);
         assertThat(said(Kind.STORED_TWICE))
-                .contains("shop has stored 5 duplicates in orders", "enable.idempotence=true");
+                .contains(
+                        "shop has stored 5 duplicates in orders",
+                        "idempotent producer",
+                        "[enable.idempotence]");
     }
 
     @Test
@@ -78,16 +81,31 @@ final class TallyTest extends ScriptedPrograms {
         join("desk", 0);
         read("desk", OffsetUse.Kind.FETCHED, 0, 10);
         read("desk", OffsetUse.Kind.FETCHED, 4, 10);
-        assertThat(said(Kind.FETCH_LOOP)).isEmpty();
+        assertThat(remarked("in a row")).isEmpty();
         for (int i = 0; i < 4; i++) {
             read("desk", OffsetUse.Kind.FETCHED, 4, 10);
         }
         assertThat(tally("desk"))
-                .returns(40L, Tally::fetched)
-                .returns(30L, Tally::fetchedAgain)
+                .returns(4L, Tally::fetched)
                 .returns(Tally.NO_COMMIT, Tally::committed);
-        assertThat(said(Kind.FETCH_LOOP))
-                .contains("desk fetches offset 4 of orders-0 again and again");
+        assertThat(remarked("in a row"))
+                .contains("remark: desk has asked for offset 4 of orders-0 again 5 times in a row");
+    }
+
+    @Test
+    void aRecordCountsAsFetchedWhenTheNextFetchFollowsIt() {
+        openLog("orders", 0, 10);
+        join("desk", 0);
+        read("desk", OffsetUse.Kind.FETCHED, 0, 6);
+        assertThat(tally("desk").fetched()).isZero();
+
+        read("desk", OffsetUse.Kind.FETCHED, 6, 10);
+        read("desk", OffsetUse.Kind.FETCHED, 6, 10);
+        assertThat(tally("desk")).returns(6L, Tally::fetched).returns(0L, Tally::fetchedAgain);
+
+        read("desk", OffsetUse.Kind.FETCHED, 2, 10);
+        read("desk", OffsetUse.Kind.FETCHED, 10, 10);
+        assertThat(tally("desk")).returns(14L, Tally::fetched).returns(4L, Tally::fetchedAgain);
     }
 
     @Test
