@@ -172,9 +172,12 @@ final class ForkJourneyTest {
         Await.until("it is dead", () -> !shown().node(node).isUp());
     }
 
+    /// False while the window reads the first moment of another run, and shows no cluster.
     private boolean isLedBut(int node) {
-        return shown().topic("orders").partitions().stream()
-                .allMatch(view -> !view.isOffline() && view.leader() != node);
+        Snapshot.TopicView orders = shown().topic("orders");
+        return orders != null
+                && orders.partitions().stream()
+                        .allMatch(view -> !view.isOffline() && view.leader() != node);
     }
 
     private static long records(Snapshot snapshot) {
