@@ -48,7 +48,7 @@ final class MistakesTest {
     private static final String PYTHON =
             """
             latest   OF_ACCOUNT           passed over 10 records.*auto.offset.reset
-            regroup  OF_ACCOUNT           another group before, regroup-wrong.*offset 3 .*7 before
+            regroup  OF_ACCOUNT           another group before, regroup-wrong.*offset 3 .*7 offsets lie
             rerun    OF_ACCOUNT           had committed everything.*group.id
             crowd    NO_PARTITION         2 members for 1 partition
             typo     SIMILAR_TOPIC        typo-wrongs,.*typo-wrong has records

@@ -273,7 +273,7 @@ heal
 {'startConsumer':{'name':'cook2','topics':['orders'],'group':'kitchen','processingMs':400,'settings':{'max.poll.records':'1'}}}
 {'startConsumer':{'name':'cook1','topics':['orders'],'group':'kitchen','processingMs':400,'settings':{'max.poll.records':'1'}}}
 {'startProducer':{'name':'shop','topic':'orders','recordsPerSecond':10,'keys':['Gil','Ben','Ann','Kim','Max','Eve','Lea','Pia','Cem']}}
-? .*, because cook1 and cook2 need 400 ms for each record. The lag is \\d+ at cook.*10 records come in, and 5 go out.*
+? .*, because cook1 and cook2 need 400 ms for each record. Of this lag, cook. has .*10 records come in, and 5 go out.*
 10 s
 button Make cook1 faster
 """),

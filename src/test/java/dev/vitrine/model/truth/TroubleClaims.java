@@ -432,7 +432,7 @@ final class TroubleClaims {
                                                                         "read_committed"))));
         claims.skip(
                 STEP,
-                "(The lag is|The group waits for it|In # s the logs grew|With earlier ones,|With"
+                "(Of this lag,|The group waits for it|In # s the logs grew|With earlier ones,|With"
                         + " those of other causes,|The reason:|# records? ha(s|ve) no reader) .*",
                 "tests of the findings have these numbers");
         claims.skip(

@@ -3,6 +3,7 @@ package dev.vitrine.model.projection.account;
 import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
 import dev.vitrine.model.projection.snapshot.ClientActivity;
+import dev.vitrine.model.projection.snapshot.GroupState;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Tally;
@@ -10,9 +11,7 @@ import dev.vitrine.support.text.Message;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Builds the lines of an account about a client's fetches and commits.
@@ -36,43 +35,28 @@ record ConsumerLines(Snapshot now, ClientAccount account) {
         return lines;
     }
 
-    /// The line on the consumer's place in its group; empty after it has left, and without a group.
+    /// The line on the consumer's place in its group; empty for an only member.
     private Optional<AccountLine> ownership() {
         ClientActivity client = now.usage().clients().get(account.name());
-        GroupView group = client == null || client.hasLeft() ? null : now.group(client.group());
-        if (client != null
-                && !client.hasLeft()
-                && !client.group().isEmpty()
-                && client.choosesPartitions()) {
-            return Optional.of(
-                    AccountLine.of(
-                            false,
-                            Message.of(
-                                    "It chose its partitions itself, and is no member of its"
-                                            + " group."),
-                            KafkaRule.ONLY_MEMBERS));
-        }
-        if (group == null
-                || group.isShared()
-                || group.members().stream()
-                        .noneMatch(each -> each.clientId().equals(account.name()))) {
+        if (client == null || client.hasLeft() || client.group().isEmpty()) {
             return Optional.empty();
         }
-        Map<Boolean, Integer> owned =
-                group.members().stream()
-                        .collect(
-                                Collectors.partitioningBy(
-                                        each -> each.clientId().equals(account.name()),
-                                        Collectors.summingInt(each -> each.assignment().size())));
-        int own = owned.getOrDefault(true, 0);
-        return Optional.of(
-                AccountLine.of(
-                        false,
-                        Message.of(
-                                "It has %s of the %s {partition|partitions} that its group has"
-                                        + " shared out.",
-                                own, own + owned.getOrDefault(false, 0)),
-                        "group.id"));
+        if (client.choosesPartitions()) {
+            Message text =
+                    Message.of("It chose its partitions itself, and is no member of its group.");
+            return Optional.of(AccountLine.of(false, text, KafkaRule.ONLY_MEMBERS));
+        }
+        GroupView group = now.group(client.group());
+        if (group == null || group.isShared() || group.state() != GroupState.STABLE) {
+            return Optional.empty();
+        }
+        int own = account.assigned().size();
+        int all = group.members().stream().mapToInt(each -> each.assignment().size()).sum();
+        Message text =
+                Message.of(
+                        "It has %s of the %s {partition|partitions} that its group has shared out.",
+                        own, all);
+        return own < all ? Optional.of(AccountLine.of(false, text, "group.id")) : Optional.empty();
     }
 
     private AccountLine fetched() {

@@ -9,6 +9,7 @@ import dev.vitrine.model.projection.snapshot.GroupState;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Tally;
@@ -153,12 +154,12 @@ record ProgressRemarks(Snapshot now, ClientActivity client, ClientAccount accoun
                         .map(Snapshot.MemberView::memberId)
                         .filter(id -> !now.usage().vanished().containsKey(id))
                         .toList();
-        List<TopicPartition> waiting =
+        List<Lag> waiting =
                 group.lags().stream()
                         .filter(lag -> members.contains(lag.memberId()))
                         .filter(lag -> lag.highWatermark() > Math.max(0, lag.committed()))
-                        .map(Snapshot.Lag::id)
-                        .filter(id -> account.reads(id.topic()) || account.subscribed().isEmpty())
+                        .filter(lag ->
+                                account.reads(lag.id().topic()) || account.subscribed().isEmpty())
                         .toList();
         long stableMs = group.past().states().getLast().fromMs();
         long ownerMs =
@@ -178,8 +179,15 @@ record ProgressRemarks(Snapshot now, ClientActivity client, ClientAccount accoun
         }
         long seconds = (now.atMs() - lastMs) / 1_000;
         Message fact = Message.of("%s has not fetched for %s s", client.name(), seconds);
-        Remark remark = Remark.of(fact, KafkaRule.KEEPS_PARTITIONS, lastMs + FETCH_MS, waiting);
-        return Optional.of(remark.lasting(true, Remark.NO_RECORD));
+        List<TopicPartition> ids = waiting.stream().map(Lag::id).toList();
+        Remark remark = Remark.of(fact, KafkaRule.KEEPS_PARTITIONS, lastMs + FETCH_MS, ids);
+        long committed = waiting.getFirst().committed();
+        Message place =
+                Message.of("The commit of %s stands at offset %s.", ids.getFirst(), committed);
+        return Optional.of(
+                committed == Lag.UNKNOWN
+                        ? remark.lasting(true, Remark.NO_RECORD)
+                        : remark.adding(place).lasting(true, committed));
     }
 
     /// Whether a fault began early enough to keep the client's fetches from the brokers.

@@ -99,7 +99,8 @@ public record Remarks(Snapshot now, ClientActivity client, ClientAccount account
             if (lag != null && lag.committed() >= 0 && lag.committed() < reading.start()) {
                 return Message.of(
                         "A client with its id had another group before, %s. That group has"
-                                + " committed offset %s of %s, which is %s before this start.",
+                                + " committed offset %s of %s, so %s {offset lies|offsets lie}"
+                                + " between.",
                         name, lag.committed(), lag.id(), reading.start() - lag.committed());
             }
         }

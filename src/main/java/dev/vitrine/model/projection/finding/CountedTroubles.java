@@ -43,19 +43,14 @@ record CountedTroubles(Snapshot now, List<Trouble> standing) {
         return of(key, total, records, cause != null)
                 .map(it -> it.counting(records).happened(part.atMs()))
                 .map(it -> cause == null ? it : it.becauseOfEarlier(cause, standing))
-                .map(it ->
-                        records == total.records()
-                                ? it
-                                : total.parts().size() == 1
-                                        ? withTotal(it, total.records())
-                                        : it.explained(
-                                                it.setting(),
-                                                AccountLine.sentences(
-                                                        it.step(),
-                                                        Message.of(
-                                                                "With those of other causes, that"
-                                                                        + " makes %s.",
-                                                                total.records()))));
+                .map(it -> records == total.records() ? it : withOthers(it, total));
+    }
+
+    private static Trouble withOthers(Trouble trouble, Total total) {
+        Message sum = Message.of("With those of other causes, that makes %s.", total.records());
+        return total.parts().size() == 1
+                ? withTotal(trouble, total.records())
+                : trouble.explained(trouble.setting(), AccountLine.sentences(trouble.step(), sum));
     }
 
     /// Whether a total is still reported. The totals of a deleted group are not; those of producers

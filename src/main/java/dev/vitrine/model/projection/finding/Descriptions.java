@@ -1,6 +1,7 @@
 package dev.vitrine.model.projection.finding;
 
 import dev.vitrine.model.projection.finding.Finding.Kind;
+import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
@@ -93,14 +94,7 @@ record Descriptions(Snapshot now) {
                         .toList();
         List<String> readers =
                 present.stream()
-                        .filter(each ->
-                                each.inApp()
-                                        ? each.reads().contains(topic.name())
-                                        : now.usage()
-                                                .accounts()
-                                                .of(each.name())
-                                                .filter(its -> its.reads(topic.name()))
-                                                .isPresent())
+                        .filter(each -> reads(each, topic.name()))
                         .map(each -> each.group().isEmpty() ? each.name() : each.group())
                         .distinct()
                         .toList();
@@ -126,6 +120,13 @@ record Descriptions(Snapshot now) {
                         about));
     }
 
+    private boolean reads(ClientView client, String topic) {
+        ClientAccount account = now.usage().accounts().all().get(client.name());
+        return client.inApp() || account == null
+                ? client.reads().contains(topic)
+                : account.reads(topic);
+    }
+
     private Stream<Finding> group(GroupView group, Subject about) {
         List<String> members = group.members().stream().map(MemberView::clientId).toList();
         List<PartitionView> behind =
@@ -133,24 +134,17 @@ record Descriptions(Snapshot now) {
                         .filter(each -> each.lag() > 0)
                         .flatMap(each -> Stream.ofNullable(now.partition(each.id())))
                         .toList();
-        return Stream.concat(
-                        Stream.of(
-                                members.isEmpty()
-                                        ? Message.of("The group %s has no members.", group.name())
-                                        : Message.of(
-                                                "The group %s has the {3$member|members} %s.",
-                                                group.name(),
-                                                NameLists.of(members),
-                                                members.size())),
-                        behind.isEmpty()
-                                ? Stream.empty()
-                                : Stream.of(
-                                        Message.of(
-                                                "The group %s has not committed the last %s"
-                                                        + " {offset|offsets} of %s.",
-                                                group.name(),
-                                                group.totalLag(),
-                                                NameLists.ofPartitions(now, behind))))
+        Message who =
+                members.isEmpty()
+                        ? Message.of("The group %s has no members.", group.name())
+                        : Message.of(
+                                "The group %s has the {3$member|members} %s.",
+                                group.name(), NameLists.of(members), members.size());
+        Message lag =
+                Message.of(
+                        "The group %s has not committed the last %s {offset|offsets} of %s.",
+                        group.name(), group.totalLag(), NameLists.ofPartitions(now, behind));
+        return (behind.isEmpty() ? Stream.of(who) : Stream.of(who, lag))
                 .map(text -> state(text, about));
     }
 }

@@ -78,11 +78,11 @@ record LagTroubles(Snapshot now, List<Trouble> unread) {
         List<Message> shares =
                 group.members().stream()
                         .filter(byLag(group)::contains)
-                        .map(each -> Message.of("%s at %s", lagOf(group, each), each.clientId()))
+                        .map(each -> Message.of("%s has %s", each.clientId(), lagOf(group, each)))
                         .toList();
         return group.members().size() < 2 || shares.isEmpty()
                 ? Message.EMPTY
-                : Message.of("The lag is %s.", NameLists.of(shares));
+                : Message.of("Of this lag, %s.", NameLists.of(shares));
     }
 
     /// The trouble for a lag that has grown for a long time. It uses only data that a broker can

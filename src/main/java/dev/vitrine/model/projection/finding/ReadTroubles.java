@@ -82,8 +82,9 @@ record ReadTroubles(Snapshot now, Waits waits) {
         }
         boolean isAtRest =
                 group.members().isEmpty()
-                        && cause.kind() == Cause.Kind.CLIENT_GONE
-                        && !isWritten(them);
+                        && (cause.kind() == Cause.Kind.CLIENT_GONE
+                                ? !isWritten(them)
+                                : !hasClient(group));
         return (waiting == 0 && cause.kind() != Cause.Kind.MEMBER_LATE)
                         || isAtRest
                         || !counts(cause)
@@ -120,32 +121,31 @@ record ReadTroubles(Snapshot now, Waits waits) {
                                 Stream.ofNullable(now.partition(each.id()))
                                         .filter(it -> it.logEnd() > each.position()));
         return Affected.of(now, read, each -> waits.consumers().ofReader(name, each, null))
-                .flatMap(them ->
-                        Stream.ofNullable(them.cause())
-                                .filter(this::counts)
-                                .flatMap(cause ->
-                                        cause.kind() == Cause.Kind.OPEN_TRANSACTION
-                                                ? heldBack(name, them, cause, about).stream()
-                                                : Stream.of(
-                                                        them.trouble(
-                                                                        Kind.UNREAD,
-                                                                        Message.of(
-                                                                                "%s gets no records"
-                                                                                    + " from %s",
-                                                                                name,
-                                                                                them.names(now)),
-                                                                        about)
-                                                                .explained(
-                                                                        "",
-                                                                        Affected.step(
-                                                                                them.reasons(),
-                                                                                cause)))));
+                .flatMap(them -> ofConsumer(name, them, about).stream());
+    }
+
+    private Optional<Trouble> ofConsumer(String name, Affected them, Subject[] about) {
+        Cause cause = them.cause();
+        if (cause == null || !counts(cause)) {
+            return Optional.empty();
+        }
+        if (cause.kind() == Cause.Kind.OPEN_TRANSACTION) {
+            return heldBack(name, them, cause, about);
+        }
+        Message harm = Message.of("%s gets no records from %s", name, them.names(now));
+        Message step = Affected.step(them.reasons(), cause);
+        return Optional.of(them.trouble(Kind.UNREAD, harm, about).explained("", step));
     }
 
     /// Whether the cause has lasted long enough and is not a quota. A throttled consumer still gets
     /// records, and [WriteTroubles] reports it.
     private boolean counts(Cause cause) {
         return cause.kind() != Cause.Kind.QUOTA && now.atMs() - cause.sinceMs() >= STOP_MS;
+    }
+
+    private boolean hasClient(GroupView group) {
+        return now.usage().clients().values().stream()
+                .anyMatch(each -> each.group().equals(group.name()) && !each.hasLeft());
     }
 
     /// Whether a connected client writes to the first partition's topic. A stopped group is no

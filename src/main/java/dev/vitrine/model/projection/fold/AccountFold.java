@@ -62,6 +62,9 @@ final class AccountFold implements Copyable {
 
     private final Map<String, List<TopicPartition>> assigned = new TreeMap<>();
 
+    /// The groups that it has left since their newest assignment.
+    private final Set<String> left = new TreeSet<>();
+
     /// The open connections. Their counts are added to the fields when they close.
     private final Set<AccountConnectionFold> open = new LinkedHashSet<>();
 
@@ -420,8 +423,15 @@ final class AccountFold implements Copyable {
         if (assigned.size() < KINDS_MAX || assigned.containsKey(group)) {
             List<TopicPartition> before = assigned.put(group, partitions);
             add(Count.ASSIGNMENTS, partitions.equals(before) ? 0 : 1);
-            changed(Aspect.ASSIGNMENT, group, before, partitions, atMs);
+            changed(Aspect.ASSIGNMENT, group, left.remove(group) ? null : before, partitions, atMs);
         }
+    }
+
+    void departed(Event.GroupMemberLeft e) {
+        if (assigned.containsKey(e.group())) {
+            left.add(e.group());
+        }
+        changed(Aspect.DEPARTURE, e.group(), null, e.why(), e.atMs());
     }
 
     static <K> void tally(Map<K, Long> counted, K key, long more, int keysMax) {

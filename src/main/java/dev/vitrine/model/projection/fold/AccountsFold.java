@@ -6,7 +6,6 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.engine.event.TransactionState;
 import dev.vitrine.model.projection.fold.ClientsFold.Wire;
 import dev.vitrine.model.projection.snapshot.Accounts;
-import dev.vitrine.model.projection.snapshot.Accounts.ClientChange.Aspect;
 import dev.vitrine.model.projection.snapshot.ClientAccount;
 import dev.vitrine.model.projection.snapshot.ClientAccount.Count;
 import dev.vitrine.model.projection.snapshot.Copyable;
@@ -96,11 +95,7 @@ public final class AccountsFold implements Copyable {
             case Event.GroupMemberJoined e -> keep(members, e.memberId(), e.clientId());
             case Event.GroupMemberLeft e -> {
                 subscriptions.remove(e.memberId());
-                with(
-                        members.remove(e.memberId()),
-                        account ->
-                                account.changed(
-                                        Aspect.DEPARTURE, e.group(), null, e.why(), e.atMs()));
+                with(members.remove(e.memberId()), account -> account.departed(e));
             }
             case Event.GroupChanged e -> changed(e);
             case Event.OffsetCommitted e -> {

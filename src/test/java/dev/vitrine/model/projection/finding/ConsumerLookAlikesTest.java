@@ -179,7 +179,7 @@ final class ConsumerLookAlikesTest extends ScriptedPrograms {
         askGroup("ann", "OffsetCommit");
         commit(9);
         pass(20_000);
-        assertThat(remarked("commit")).isEmpty();
+        assertThat(remarked("up to offset")).isEmpty();
     }
 
     @Test
@@ -202,8 +202,8 @@ final class ConsumerLookAlikesTest extends ScriptedPrograms {
         }
         assertThat(sentences)
                 .containsExactly(
-                        "ann has not fetched for # s. No other member reads its partitions"
-                                + " meanwhile.",
+                        "ann has not fetched for # s. The commit of orders-# stands at offset #. No"
+                                + " other member reads its partitions meanwhile.",
                         "The group billing falls behind, with a lag of #, because ann has not"
                             + " fetched for # s. In # s the logs grew by #, and its commits by #.");
     }
