@@ -6,12 +6,15 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.cluster.workload.Workload;
 import dev.vitrine.lesson.Action;
+import dev.vitrine.lesson.Expectation;
 import dev.vitrine.lesson.FaultTemplate;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
+import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.run.action.ActionLog;
 
@@ -127,6 +130,12 @@ final class StepActions {
                                                 .filter(Action.Settle.class::isInstance))
                                 .toList()
                         : step.actions();
+        if (hasMissedACleanStop(step)) {
+            repairs.giveUp(
+                    english(
+                            "This step needs a clean stop, but the broker was killed. So the step"
+                                    + " went differently. The lesson goes on."));
+        }
         runner.showOutputs(audience);
         repairBefore(left, audience);
         runner.prepare(left);
@@ -135,6 +144,23 @@ final class StepActions {
                 repairs.untilDone(() -> runner.announce(each, audience), failed(each), audience);
             }
         }
+    }
+
+    /// A killed node is down as well. But a step that watches how the node stops cannot show that.
+    private boolean hasMissedACleanStop(Step step) {
+        return step.expectations().stream().anyMatch(Expectation::isWatched)
+                && step.actions().stream()
+                        .flatMap(action ->
+                                action instanceof Action.Break(FaultTemplate template)
+                                        ? template
+                                                .faults(observer.facts())
+                                                .orElse(List.of())
+                                                .stream()
+                                        : Stream.empty())
+                        .anyMatch(fault ->
+                                fault instanceof Fault.Stop(int node)
+                                        && observer.now().node(node) instanceof NodeView view
+                                        && view.state() == NodeState.KILLED);
     }
 
     private List<Action> resolve(Action action, Audience audience) throws InterruptedException {

@@ -15,6 +15,7 @@ import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
+import dev.vitrine.lesson.Wait;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -142,6 +143,10 @@ final class KilledBeforehandTest {
                     .doesNotContain(
                             "The cluster was changed, so this step went differently. The lesson"
                                     + " goes on.");
+            assertThat(story)
+                    .as("a kill is no clean stop")
+                    .doesNotContainPattern(
+                            "(?s)\\(kills (\\d)\\).*Broker \\1 handed over the lead");
             // The explanations belong to these answers.
             assertThat(choices(lesson, outcome.answers()))
                     .as(story)
@@ -208,7 +213,13 @@ final class KilledBeforehandTest {
                 // A person watches until the producers have sent their records again.
                 observer.await(
                         now -> leadsNothing(now, node) && hasNothingPending(now), EFFECT_MS_MAX);
+                // On a busy machine, the controller may need longer than that.
+                observer.await(now -> leadsNothing(now, node) || !canDecide(now), Wait.WITHIN_MS);
             }
+        }
+
+        private static boolean canDecide(Snapshot now) {
+            return now.controller().isKnown() && now.isUp(now.controller().node());
         }
 
         private static boolean hasNothingPending(Snapshot now) {
