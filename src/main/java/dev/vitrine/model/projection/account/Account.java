@@ -58,10 +58,14 @@ public final class Account {
             Snapshot now, ClientAccount account, List<Remark> remarks) {
         Library library = Library.of(now, account.name());
         TimeLines times = new TimeLines(now, account.times());
+        boolean isIdleSaid =
+                Remarks.of(now, account.name()).stream()
+                        .anyMatch(each -> each.rule() == KafkaRule.KEEPS_PARTITIONS);
         Stream<AccountLine> present =
                 Stream.of(
                                 remarks.stream().map(Remark::line),
-                                times.present().stream(),
+                                times.present(),
+                                isIdleSaid ? Stream.<AccountLine>empty() : times.notFetching(),
                                 new ConsumerLines(now, account).all().stream(),
                                 new ProducerLines(now, account).all().stream(),
                                 errors(account),

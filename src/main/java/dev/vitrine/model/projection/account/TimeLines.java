@@ -7,7 +7,6 @@ import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.support.text.Message;
 
-import java.util.List;
 import java.util.stream.Stream;
 
 /// Builds the lines of an account about the times of a client's activity, and about its waiting
@@ -79,10 +78,9 @@ record TimeLines(Snapshot now, ClientTimes times) {
                         Durations.of(Math.max(0, times.closedAtMs() - times.firstFetchAtMs())));
     }
 
-    /// The lines about the present: waiting requests, requests that keep failing, and fetches that
-    /// have stopped.
-    List<AccountLine> present() {
-        return Stream.of(waiting(), failing(), notFetching()).flatMap(each -> each).toList();
+    /// The lines on requests that wait, or keep failing.
+    Stream<AccountLine> present() {
+        return Stream.concat(waiting(), failing());
     }
 
     private Stream<AccountLine> waiting() {
@@ -119,7 +117,7 @@ record TimeLines(Snapshot now, ClientTimes times) {
                                         each.error())));
     }
 
-    private Stream<AccountLine> notFetching() {
+    Stream<AccountLine> notFetching() {
         long lastMs = Math.max(times.fetchedAtMs(), times.assignedAtMs());
         if (!times.isConnected()
                 || !silentSince(lastMs)
