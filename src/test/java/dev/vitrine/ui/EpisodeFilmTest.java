@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.engine.event.ActionKind;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.picture.playback.SlowMotion;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -27,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -130,6 +132,50 @@ final class EpisodeFilmTest {
                         "cook1 and shop ask brokers 1 and 3 who leads now.");
         assertThat(marks(frames))
                 .contains("controller", "heartbeat", "no heartbeat", "broker 3 leads orders-1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noLabelOfAPhaseCoversATextOrAButton(boolean onCards) {
+        Set<String> covered = new TreeSet<>();
+        FilmStrip film =
+                failover(
+                        QUICK,
+                        window -> {
+                            quickly(window);
+                            if (onCards) {
+                                window.view.layout().open(FAILING);
+                            }
+                        });
+        for (Frame frame : film.frames()) {
+            Drawing drawing = frame.drawing();
+            Stream.of("episode-message", "episode-failed", "episode-decision", "episode-ring")
+                    .flatMap(id -> Stream.ofNullable(drawing.element(id)))
+                    .forEach(mark ->
+                            below(mark, drawing)
+                                    .forEach(other ->
+                                            covered.add(mark.text() + " covers " + other)));
+        }
+
+        assertThat(marks(film.frames())).contains("no heartbeat", "broker 3 leads orders-1");
+        assertThat(covered).isEmpty();
+    }
+
+    /// The texts, buttons and ticks that a mark overlaps.
+    private static Stream<String> below(DrawnElement mark, Drawing drawing) {
+        Box box = mark.bounds();
+        Stream<String> texts =
+                drawing.labels().stream()
+                        .filter(each -> each.box().overlaps(box))
+                        .map(Shape.Label::text);
+        Stream<String> signs =
+                drawing.elements().stream()
+                        .filter(each ->
+                                each.role() == DrawnElement.Role.BUTTON
+                                        || each.state().equals(Sign.READ.name()))
+                        .filter(each -> each.bounds().overlaps(box))
+                        .map(DrawnElement::id);
+        return Stream.concat(texts, signs).filter(other -> !other.equals(mark.text()));
     }
 
     @Test

@@ -131,7 +131,8 @@ public final class StageDrawing {
         }
         if (phase != null) {
             try (var _ = standing.as(ShapeKey.of("episode"))) {
-                EpisodeMarks.draw(standing, above, arrangement.stations(), scene(), phase, input);
+                EpisodeMarks.draw(
+                        standing, above, taken, arrangement.stations(), scene(), phase, input);
             }
         }
         Drawing onTop = standing.drawing(input.width(), above.height());

@@ -26,7 +26,13 @@ public final class TakenPlaces {
 
     /// @param order the position in the painting order
     /// @param shape null for a reserved area
-    private record Taken(long order, Box box, @Nullable Shape shape) {}
+    private record Taken(long order, Box box, @Nullable Shape shape) {
+        boolean isLine() {
+            return shape instanceof Shape.Wire
+                    || shape instanceof Shape.Path
+                    || shape instanceof Shape.Line;
+        }
+    }
 
     private final List<DrawingBuilder> layers;
 
@@ -99,11 +105,15 @@ public final class TakenPlaces {
 
     /// Whether the box overlaps nothing but lines and wires, so that a mark can lie there.
     public boolean hasOnlyLines(Box box) {
-        return at(withSpacing(box), box, false).stream()
-                .allMatch(each ->
-                        each.shape instanceof Shape.Wire
-                                || each.shape instanceof Shape.Path
-                                || each.shape instanceof Shape.Line);
+        return at(withSpacing(box), box, false).stream().allMatch(Taken::isLine);
+    }
+
+    /// The texts, icons and small plates that overlap the box.
+    public List<Box> signsIn(Box box) {
+        return at(box, box, false).stream()
+                .filter(each -> each.shape != null && !each.isLine())
+                .map(Taken::box)
+                .toList();
     }
 
     /// The occupied boxes that overlap a line of text. A plate that contains the whole line counts

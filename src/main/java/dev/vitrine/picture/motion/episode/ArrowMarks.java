@@ -96,13 +96,13 @@ record ArrowMarks(
         if (!lines.isEmpty()) {
             Line middle = lines.get((lines.size() - 1) / 2);
             String text = words(lines);
-            shapes.pill(
+            lines.forEach(line -> shapes.keepEndOf(line.way));
+            shapes.label(
                     id,
                     ways.labelAt(
                             middle.arrow, middle.way, shapes.pillAt(middle.way.getFirst(), text)),
                     text,
-                    colour,
-                    false);
+                    colour);
         }
     }
 

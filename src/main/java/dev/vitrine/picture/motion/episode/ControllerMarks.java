@@ -78,8 +78,7 @@ record ControllerMarks(MarkShapes shapes, Stations stations, ShownPhase shown, D
                 "controller",
                 stations.of(controller()),
                 name(),
-                hasFailed ? Colour.DEAD_TEXT : Colour.TEXT,
-                true);
+                hasFailed ? Colour.DEAD_TEXT : Colour.TEXT);
     }
 
     /// Draws the ring of the missing heartbeat inside the silent broker, where no other broker's
@@ -89,6 +88,7 @@ record ControllerMarks(MarkShapes shapes, Stations stations, ShownPhase shown, D
         long sinceMs = Math.max(shown.episode().beganAtMs(), limits.controllerSinceMs());
         shapes.missingHeartbeat(
                 stations.inside(shown.episode().broker()),
+                stations.cards().getOrDefault(shown.episode().broker(), shapes.places().stage()),
                 say("no heartbeat"),
                 new Timeout(
                         Timeouts.Kind.BROKER_SESSION, sinceMs, limits.brokerSessionMs(), hasRunOut),
@@ -107,11 +107,10 @@ record ControllerMarks(MarkShapes shapes, Stations stations, ShownPhase shown, D
                                                 : Arrow.Content.NOBODY))
                         .reduce(Arrow.Content::and)
                         .orElse(Arrow.Content.NONE);
-        shapes.pill(
+        shapes.label(
                 "decision",
                 stations.inside(controller()),
                 say(ArrowText.of(Arrow.Kind.DECISION, content)),
-                Colour.TEXT,
-                false);
+                Colour.TEXT);
     }
 }

@@ -88,16 +88,11 @@ record CoordinatorMarks(
                 drawMissingHeartbeat(new Point(pill.right() - INSIDE, above.y()));
             } else if (shown.step() == Step.MEMBER_IS_REMOVED
                     && actor instanceof Subject.OfClient(String member)) {
-                shapes.pill(
-                        "decision",
-                        above,
-                        say("removes %s", scene.nameOf(member)),
-                        colour(),
-                        false);
+                shapes.label("decision", above, say("removes %s", scene.nameOf(member)), colour());
             } else if (shown.step() == Step.PLANNING && actor instanceof Subject.OfNode) {
-                shapes.pill("decision", above, say("computes the assignment"), colour(), false);
+                shapes.label("decision", above, say("computes the assignment"), colour());
             }
-            shapes.pill("coordinator", centre(pill), say("coordinator"), colour(), true);
+            shapes.pill("coordinator", centre(pill), say("coordinator"), colour());
         });
     }
 
@@ -112,7 +107,11 @@ record CoordinatorMarks(
                     .findFirst()
                     .ifPresent(timeout ->
                             shapes.missingHeartbeat(
-                                    at, say("no heartbeat"), timeout, input.nowMs()));
+                                    at,
+                                    shapes.places().stage(),
+                                    say("no heartbeat"),
+                                    timeout,
+                                    input.nowMs()));
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.TakenPlaces;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ public final class EpisodeMarks {
     public static void draw(
             DrawingBuilder drawing,
             Drawing stage,
+            TakenPlaces taken,
             Stations stations,
             StageScene scene,
             ShownPhase shown,
@@ -30,9 +32,16 @@ public final class EpisodeMarks {
         if (input.snapshot().isWatched()) {
             return;
         }
-        MarkShapes shapes = new MarkShapes(drawing, new Box(0, 0, stage.width(), stage.height()));
+        FreePlaces places =
+                new FreePlaces(
+                        new Box(0, 0, stage.width(), stage.height()), taken, stage.elements());
+        MarkShapes shapes = new MarkShapes(drawing, places);
         Parties parties = new Parties(stage.elements());
-        Consumer<Ways> arrows = ways -> new ArrowMarks(shapes, ways, scene, shown, input).draw();
+        Consumer<Ways> arrows =
+                ways -> {
+                    ways.pills().forEach(places::keep);
+                    new ArrowMarks(shapes, ways, scene, shown, input).draw();
+                };
         if (shown.phase().detail() instanceof PhaseDetail.OfRecord record) {
             RecordMarks marks = new RecordMarks(shapes, parties, record, shown, input);
             Stations logs = marks.stations(stations);

@@ -17,9 +17,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// Draws the basic shapes for the marks of an episode: pills, lines, arrows and heartbeats.
-///
-/// @param stage the bounds within which pills are kept
-record MarkShapes(DrawingBuilder drawing, Box stage) {
+record MarkShapes(DrawingBuilder drawing, FreePlaces places) {
 
     private static final double PILL_HEIGHT = 22;
     private static final double PILL_PADDING = 10;
@@ -31,9 +29,17 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
     private static final int RING_PIECES = 24;
     private static final Paint CARD = Paint.of(Colour.CARD);
 
-    /// Draws a filled pill for a controller or coordinator, or an outlined pill for a message.
-    Box pill(String id, Point at, String text, Colour colour, boolean isFilled) {
-        Box box = pillAt(at, text);
+    /// Draws a filled pill exactly at its place: the name of a role, or the state of a record.
+    void pill(String id, Point at, String text, Colour colour) {
+        pill(id, pillAt(at, text), text, colour, true);
+    }
+
+    /// Draws the words of a message or a decision at the nearest free place.
+    void label(String id, Point near, String text, Colour colour) {
+        pill(id, places.near(pillAt(near, text)), text, colour, false);
+    }
+
+    private void pill(String id, Box box, String text, Colour colour, boolean isFilled) {
         Paint fill = Paint.of(isFilled ? colour : Colour.CARD);
         drawing.add(
                 new Shape.Plate(
@@ -51,10 +57,10 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
                 Paint.of(isFilled ? Colour.CARD : colour),
                 fill);
         element(id, text, box);
-        return box;
     }
 
     Box pillAt(Point at, String text) {
+        Box stage = places.stage();
         double width = Math.ceil(drawing.width(text, TextStyle.NAME)) + 2 * PILL_PADDING;
         return new Box(
                 Math.rint(Math.max(0, Math.min(at.x() - width / 2, stage.right() - width))),
@@ -109,6 +115,12 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
 
     private static double distance(Point one, Point other) {
         return Math.hypot(other.x() - one.x(), other.y() - one.y());
+    }
+
+    /// No label covers the arrowhead or the cross at the end of this line.
+    void keepEndOf(List<Point> way) {
+        Point end = way.getLast();
+        places.keep(Box.around(end.x(), end.y(), end.x(), end.y(), ARROW));
     }
 
     /// A line that ends with a cross.
@@ -176,9 +188,20 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
 
     /// Draws a ring around a missing heartbeat. The ring's arc shrinks with the remaining time.
     ///
+    /// @param within the bounds that the ring and its label do not leave for a free place
     /// @param text the label at the left of the ring
-    void missingHeartbeat(Point at, String text, Timeout timeout, long nowMs) {
-        caption(new Point(at.x() - RING - pillAt(at, text).width() / 2, at.y()), text);
+    void missingHeartbeat(Point near, Box within, String text, Timeout timeout, long nowMs) {
+        double width = pillAt(near, text).width();
+        Box both =
+                places.near(
+                        new Box(
+                                near.x() - RING - width,
+                                near.y() - RING,
+                                width + 2 * RING,
+                                2 * RING),
+                        within);
+        Point at = new Point(both.right() - RING, both.centreY());
+        caption(new Point(both.x() + width / 2, at.y()), text);
         long leftMs = timeout.leftMs(nowMs);
         double left = (double) leftMs / Math.max(1, timeout.limitMs());
         drawing.add(
@@ -204,7 +227,7 @@ record MarkShapes(DrawingBuilder drawing, Box stage) {
         drawing.add(
                 new Shape.Icon(
                         Shape.Glyph.HEART, ring, Paint.mix(Colour.DANGER, 0.35, Colour.CARD)));
-        element("ring", text, ring);
+        element("ring", text, both);
     }
 
     private void caption(Point at, String text) {

@@ -130,8 +130,7 @@ record RecordMarks(
                     "choice",
                     new Point(log.centreX(), log.bottom() + BELOW),
                     say("key “%s” gives %s", record.key(), record.id()),
-                    Colour.ACCENT,
-                    true);
+                    Colour.ACCENT);
         }
     }
 
@@ -143,8 +142,7 @@ record RecordMarks(
                 "readable",
                 new Point(Math.max(above.x(), xMin), above.y()),
                 text,
-                isReadable ? Colour.GOOD_TEXT : Colour.WARNING_TEXT,
-                true);
+                isReadable ? Colour.GOOD_TEXT : Colour.WARNING_TEXT);
     }
 
     private boolean waitsForCopies() {
