@@ -17,6 +17,11 @@ public record BatchSettings(Map<String, String> all) {
     /// The value of `compression.type` by default.
     public static final String UNCOMPRESSED = "none";
 
+    /// The `batch.size` that the form of free play presets. Without keys, a producer changes the
+    /// partition after each batch. With Kafka's default this would take minutes at a rate that one
+    /// can watch.
+    public static final String SIZE_PRESET = "256";
+
     /// Kafka's default for `batch.size`.
     private static final long SIZE_DEFAULT = 16_384;
 
@@ -26,6 +31,11 @@ public record BatchSettings(Map<String, String> all) {
                 .filter(all::containsKey)
                 .map(name -> name + "=" + all.get(name))
                 .toList();
+    }
+
+    /// Whether a person has set one of them. The preset of the form does not count.
+    public boolean isChosen() {
+        return !List.of(SIZE + "=" + SIZE_PRESET).containsAll(texts());
     }
 
     /// `batch.size`

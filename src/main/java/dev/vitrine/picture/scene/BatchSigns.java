@@ -27,7 +27,7 @@ public record BatchSigns(StageScene scene) {
             return scene.chapterRefersTo(SignTrait.BRINGS_BATCHING);
         }
         return options.explains(Term.BATCH)
-                && settings().stream().anyMatch(each -> !each.texts().isEmpty());
+                && settings().stream().anyMatch(BatchSettings::isChosen);
     }
 
     /// Whether the cards show the batch settings. They also do if the producers differ in these

@@ -2,6 +2,7 @@ package dev.vitrine.ui.model;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.cluster.workload.BatchSettings;
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.cluster.workload.ProducerPlan;
 import dev.vitrine.lesson.Lesson.TopicPlan;
@@ -115,10 +116,6 @@ public final class Forms {
             int recordBytes,
             String transactionalId,
             Map<String, String> settings) {
-        /// Without keys, a producer changes the partition after each batch. With Kafka's default of
-        /// 16 384 bytes this would take minutes at a rate that one can watch.
-        private static final String BATCH_BYTES = "256";
-
         /// A producer with small batches and without transactions.
         public Producer(
                 String name,
@@ -135,7 +132,7 @@ public final class Forms {
                     keys,
                     recordBytes,
                     "",
-                    Map.of(FormSetting.BATCH_SIZE, BATCH_BYTES));
+                    Map.of(FormSetting.BATCH_SIZE, BatchSettings.SIZE_PRESET));
         }
 
         public static Producer suggested(Snapshot snapshot) {

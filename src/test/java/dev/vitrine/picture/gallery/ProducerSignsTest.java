@@ -33,6 +33,7 @@ import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.FontMeasure;
+import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
@@ -283,6 +284,17 @@ final class ProducerSignsTest {
         assertThat(texts(Sign.BATCH, drawing)).containsExactly("batch of 1", "one batch of 3");
         assertThat(texts(Sign.LINGERING, drawing)).hasSize(1);
         assertThat(card(drawing)).contains("linger.ms=8000").doesNotContain("acks");
+    }
+
+    @Test
+    void savedLessonDoesNotShowTheBatchSizeThatTheFormPresets() {
+        shop(new Forms.Producer("shop", "orders", "all", 1, "", 0).settings());
+        store(true, 1);
+        send(1, 0);
+
+        Drawing drawing = draw();
+        assertThat(card(drawing)).doesNotContain("batch.size");
+        assertThat(texts(Sign.BATCH, drawing)).isEmpty();
     }
 
     /// @param last the records of the last batch, which move the first cell along its batch
