@@ -78,6 +78,15 @@ final class FindingClaims {
                     FindingClaims::hasSplitKeys);
         }
         claims.add(
+                "sign MOVED",
+                "this key was in (.*)",
+                (it, truth) ->
+                        partitionsByKey(it.word(1).replaceFirst("-\\d+$", ""), truth)
+                                .values()
+                                .stream()
+                                .anyMatch(each ->
+                                        each.containsAll(List.of(it.word(1), it.partition()))));
+        claims.add(
                 "finding SETTING_LIMITED",
                 "@ has min.insync.replicas=#, but only # replicas?",
                 (it, truth) ->
@@ -233,17 +242,23 @@ final class FindingClaims {
                                 && RawHistory.ids(each.assignment()).size() == partitions);
     }
 
-    /// Whether the named keys, or at least as many, were acknowledged in two partitions of the
-    /// topic.
-    private static boolean hasSplitKeys(Claims.Said it, Witness truth) {
+    /// The partitions of a topic in which each key was acknowledged.
+    private static Map<String, Set<String>> partitionsByKey(String topic, Witness truth) {
         Map<String, Set<String>> places = new HashMap<>();
         truth.history.started.stream()
                 .flatMap(client -> truth.sent.of(client).stream())
                 .filter(each ->
-                        each.partition() != null && each.partition().startsWith(it.word(1) + "-"))
+                        each.partition() != null && each.partition().startsWith(topic + "-"))
                 .forEach(each ->
                         places.computeIfAbsent(each.key(), _ -> new HashSet<>())
                                 .add(each.partition()));
+        return places;
+    }
+
+    /// Whether the named keys, or at least as many, were acknowledged in two partitions of the
+    /// topic.
+    private static boolean hasSplitKeys(Claims.Said it, Witness truth) {
+        Map<String, Set<String>> places = partitionsByKey(it.word(1), truth);
         places.values().removeIf(partitions -> partitions.size() < 2);
         return it.word(3) == null
                 ? places.size() >= it.number(2)

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /// @param setting the deciding settings or calls; empty for none. A broker does not see the
 ///   settings of a client, so no text claims a value for them
 /// @param lesson the id of a lesson that fits better than that of the finding's kind; empty for
-///   none @param record a record that the user should inspect; null for none
+///   none
+/// @param record a record that the user should inspect; null for none
 public record Hints(
         Message step,
         String setting,

@@ -37,7 +37,10 @@ final class KeysFold implements Copyable {
 
     private record Key(String topic, long hash) {}
 
-    private final LinkedHashMap<Key, KeyPlace> places = new LinkedHashMap<>();
+    /// The first and the last of the writes by which one client put a key into one partition.
+    private record Writes(KeyPlace first, KeyPlace last) {}
+
+    private final LinkedHashMap<Key, Writes> places = new LinkedHashMap<>();
     private final Map<String, SplitKey> byTopic = new TreeMap<>();
 
     /// By topic, the keys that were written to two partitions: their texts by their hashes.
@@ -79,10 +82,19 @@ final class KeysFold implements Copyable {
     }
 
     private void written(long hash, KeyPlace now) {
-        KeyPlace before = places.put(new Key(now.id().topic(), hash), now);
-        if (before != null && !before.id().equals(now.id())) {
-            split(hash, before, now);
+        Key key = new Key(now.id().topic(), hash);
+        Writes before = places.get(key);
+        KeyPlace first = now;
+        if (before != null) {
+            boolean isSameClient = before.last.client().equals(now.client());
+            if (!before.last.id().equals(now.id())) {
+                // A producer uses the old number of partitions until it refreshes its metadata.
+                split(hash, isSameClient ? before.first : before.last, now);
+            } else if (isSameClient) {
+                first = before.first;
+            }
         }
+        places.put(key, new Writes(first, now));
         if (places.size() > KEYS_MAX) {
             places.pollFirstEntry();
         }

@@ -136,6 +136,16 @@ final class ProducerLookAlikesTest extends ScriptedPrograms {
     }
 
     @Test
+    void aKeyAlsoMovesIfItsProducerLearnsOfTheNewPartitionLate() {
+        write("shop", "1", "orders", 0, 0);
+        addPartition("orders", 1, 0);
+        write("shop", "1", "orders", 0, 1);
+        write("shop", "1", "orders", 1, 0);
+        assertThat(said(Kind.KEY_MOVED)).contains("grew from 1 to 2");
+        assertThat(said(Kind.KEY_SPLIT)).isEmpty();
+    }
+
+    @Test
     @LookAlikeOf(Kind.OPEN_SEGMENT)
     void aClosedSegmentThatIsNotCompactedYetIsNotOpen() {
         emit(new Event.ConfigChanged(1, now, "topic orders", "cleanup.policy", "compact"));
