@@ -103,6 +103,16 @@ final class GroupRebalances implements Copyable {
         return open;
     }
 
+    /// The phase in which partitions change their owner. If the episode has no room for it, the
+    /// rebalance continues in a new episode.
+    private PhaseDraft changeOfOwners(Step step) {
+        if (open != null && open.isFull() && !open.isAt(step)) {
+            open.awaitNothing();
+            open = null;
+        }
+        return episode().enter(step, coordinator());
+    }
+
     void close() {
         if (open != null) {
             open.awaitNothing();
@@ -396,7 +406,7 @@ final class GroupRebalances implements Copyable {
             return;
         }
         Subject member = new Subject.OfClient(client);
-        PhaseDraft phase = episode().enter(Step.REVOCATION, coordinator()).by(member);
+        PhaseDraft phase = changeOfOwners(Step.REVOCATION).by(member);
         news.forEach(id -> move(phase, id, member, null));
         if (keepsOthers) {
             phase.markPartial();
@@ -408,7 +418,7 @@ final class GroupRebalances implements Copyable {
         if (ids.isEmpty()) {
             return;
         }
-        PhaseDraft phase = episode().enter(Step.ASSIGNMENT, coordinator()).by(assignor());
+        PhaseDraft phase = changeOfOwners(Step.ASSIGNMENT).by(assignor());
         messages.announce(
                 episode(), client, Arrow.Kind.OWN_PARTITIONS, requireNonNull(owned.get(client)));
         for (TopicPartition id : ids) {
