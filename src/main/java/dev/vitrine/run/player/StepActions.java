@@ -157,10 +157,12 @@ final class StepActions {
                                                 .orElse(List.of())
                                                 .stream()
                                         : Stream.empty())
-                        .anyMatch(fault ->
-                                fault instanceof Fault.Stop(int node)
-                                        && observer.now().node(node) instanceof NodeView view
-                                        && view.state() == NodeState.KILLED);
+                        .anyMatch(fault -> fault instanceof Fault.Stop(int node) && isKilled(node));
+    }
+
+    private boolean isKilled(int node) {
+        NodeView view = observer.now().node(node);
+        return view != null && view.state() == NodeState.KILLED;
     }
 
     private List<Action> resolve(Action action, Audience audience) throws InterruptedException {

@@ -122,7 +122,7 @@ record Descriptions(Snapshot now) {
 
     private boolean reads(ClientView client, String topic) {
         ClientAccount account = now.usage().accounts().all().get(client.name());
-        return client.inApp() || account == null
+        return (client.inApp() || account == null)
                 ? client.reads().contains(topic)
                 : account.reads(topic);
     }
