@@ -24,9 +24,9 @@ class HonouredSettingsTest {
     private static final JavaClasses CLASSES =
             new ClassFileImporter().importPath(Path.of("target", "classes"));
 
-    /// These classes only check settings or pass them on.
+    /// These classes only check settings, pass them on, or hide their values.
     private static final List<String> CHECK_ONLY =
-            List.of("NodeConfig", "ClusterConfig", "Cluster", "ServerProperties");
+            List.of("NodeConfig", "ClusterConfig", "Cluster", "ServerProperties", "HiddenFolder");
 
     @Test
     void exactlyTheUsedSettingsAreMarkedAsHonoured() throws Exception {
