@@ -43,6 +43,9 @@ public final class StageMeasure {
     /// The smallest movement that a viewer notices, in pixels.
     public static final double STEP_MIN = 3;
 
+    /// A layout has room for offsets with this many digits from the start.
+    private static final int DIGITS_PLANNED = 2;
+
     private static final int WIRE_POINTS = 60;
     private static final int REPEATS_MAX = 2;
     private static final Set<Role> CARDS =
@@ -332,7 +335,8 @@ public final class StageMeasure {
 
     /// A message if a broker or a log has moved since the earlier picture, or the cells have
     /// changed their width. Empty if a broker was added or removed, or if the pictures have no log
-    /// in common.
+    /// in common. Cells may get wider for offsets with more digits than a layout plans for: how far
+    /// a producer with a rate gets depends on the computer.
     public Optional<String> jumpSince(StageMeasure before) {
         Set<String> logs = places(Role.REPLICA).keySet();
         Set<String> logsBefore = before.places(Role.REPLICA).keySet();
@@ -354,6 +358,9 @@ public final class StageMeasure {
                                 .formatted(nameOf(now.getKey()), Math.round(way)));
             }
         }
+        if (offsetDigits() > Math.max(DIGITS_PLANNED, before.offsetDigits())) {
+            return Optional.empty();
+        }
         return cellWidth()
                 .flatMap(now ->
                         before.cellWidth()
@@ -367,6 +374,17 @@ public final class StageMeasure {
     private static String nameOf(String id) {
         return id.replaceFirst("^replica-(.*)@", "$1 on broker ")
                 .replaceFirst("^broker-(?=\\d+$)", "broker ");
+    }
+
+    private int offsetDigits() {
+        return drawing.elements().stream()
+                .filter(each -> each.role() == Role.RECORD)
+                .mapToInt(each ->
+                        each.value() instanceof SignMeaning it && it.offsets() != null
+                                ? Long.toString(it.offsets().from()).length()
+                                : 0)
+                .max()
+                .orElse(0);
     }
 
     private Optional<Double> cellWidth() {

@@ -2,6 +2,7 @@ package dev.vitrine.picture.signs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -11,6 +12,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.ShapeKey;
+import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
 
 import org.junit.jupiter.api.Test;
@@ -144,6 +146,29 @@ class StageMeasureTest {
                             box));
         }
         return new StageMeasure(new Drawing(200, 100, List.of(), rows));
+    }
+
+    private static StageMeasure cell(long offset, double width) {
+        SignMeaning meaning =
+                SignMeaning.of(Sign.RECORDS, Colour.TEXT, new Subject.OfTopic("orders"))
+                        .at(offset, offset + 1);
+        DrawnElement cell =
+                new DrawnElement(
+                                "cell",
+                                DrawnElement.Role.RECORD,
+                                "",
+                                "",
+                                "",
+                                new Box(0, 0, width, 20))
+                        .with(meaning);
+        return new StageMeasure(new Drawing(200, 100, List.of(), List.of(cell)));
+    }
+
+    @Test
+    void cellsMayGetWiderOnlyForAnotherDigitOfTheirOffsets() {
+        assertThat(cell(99, 76).jumpSince(cell(80, 67)))
+                .hasValue("the cells have changed their width from 67 to 76 pixels");
+        assertThat(cell(100, 76).jumpSince(cell(80, 67))).isEmpty();
     }
 
     @Test
