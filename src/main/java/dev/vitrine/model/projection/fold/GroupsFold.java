@@ -538,7 +538,8 @@ public final class GroupsFold implements Copyable {
                                 end,
                                 lag,
                                 owners.getOrDefault(id, ""),
-                                lag != Lag.UNKNOWN && committed > partition.logEnd()));
+                                lag != Lag.UNKNOWN
+                                        && committed > Math.max(end, partition.logEnd())));
             }
         }
         return List.copyOf(lags);
