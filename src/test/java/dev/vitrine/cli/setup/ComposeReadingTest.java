@@ -100,7 +100,8 @@ final class ComposeReadingTest {
     @Test
     void refusalNamesItsLikelyCause() {
         assertThatThrownBy(() -> setup("include: [a.yml]"))
-                .hasMessageContainingAll("--port 9092", "include");
+                .hasMessageContainingAll(
+                        "does not know what its images and commands start", "include");
         assertThatThrownBy(() -> setup(broker("KAFKA_LISTENERS: A://:${MY_PORT}", "")))
                 .hasMessageContaining("MY_PORT");
     }
