@@ -32,7 +32,8 @@ while read < sum(written):
     if got is not None and not got.error():
         read += 1
         if read % 10 == 0:
-            consumer.commit(got, asynchronous=False)
+            # A commit of all partitions shows the broker which records the program has taken.
+            consumer.commit(asynchronous=False)
             commits += 1
 consumer.close()
 print(*written, read, commits)
