@@ -192,6 +192,10 @@ final class BrokerEpisodes implements Copyable {
     /// Ends the failover of an unfenced broker. If its heartbeats were only held or late, the
     /// unfencing is the first event of its return.
     private void unfenced(int broker) {
+        // The heartbeat can follow a repair before the cuts are evaluated.
+        if (!cluster.isCutOff(broker)) {
+            cutOff.remove(broker);
+        }
         if (failovers.isOpen(broker) && cluster.works(broker) && !cutOff.contains(broker)) {
             if (returns.of(broker) == null) {
                 returns.begin(broker, log.now());

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
+import dev.vitrine.engine.event.Event;
+import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Episode.Move;
 import dev.vitrine.model.projection.snapshot.Episode.Phase;
@@ -17,8 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The phases of the episodes in stored runs of lessons.
 final class EpisodesTest {
@@ -72,6 +77,48 @@ final class EpisodesTest {
         assertThat(phase(failover, Step.DECISION).moves())
                 .extracting(Move::subject)
                 .containsExactly(new Subject.OfGroup("kitchen"));
+    }
+
+    /// The first heartbeat can follow the repair at once. The test moves the stored repair to
+    /// there.
+    @Test
+    void aBrokerThatIsUnfencedAtOnceHasItsReturn() {
+        List<Event> events = new ArrayList<>();
+        try (Recording run = RecordingFile.open(PLAYED.resolve("cut-off-leader.vitrine"))) {
+            run.events(0, run.size(), events::add);
+        }
+        int repair =
+                indexOf(
+                        events,
+                        0,
+                        each ->
+                                each instanceof Event.FaultInjected(_, _, String words)
+                                        && words.equals("heal"));
+        int unfencing =
+                indexOf(
+                        events,
+                        repair,
+                        each -> each instanceof Event.BrokerFencingChanged it && !it.fenced());
+        Projector projector = new Projector();
+        events.subList(0, repair).forEach(projector::apply);
+        events.subList(repair + 1, unfencing).stream()
+                .filter(each -> each.node() != 3)
+                .forEach(projector::apply);
+        projector.apply(
+                new Event.FaultInjected(
+                        events.get(repair).node(), events.get(unfencing).atMs(), "heal"));
+        events.subList(unfencing, events.size()).forEach(projector::apply);
+
+        assertThat(projector.snapshot().diagnostics().episodes())
+                .filteredOn(each -> each.kind() == Episode.Kind.RETURN)
+                .anyMatch(each -> each.has(Step.IN_SYNC));
+    }
+
+    private static int indexOf(List<Event> events, int from, Predicate<Event> isIt) {
+        return IntStream.range(from, events.size())
+                .filter(i -> isIt.test(events.get(i)))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
