@@ -154,8 +154,8 @@ class RecordingFileTest {
             textBlock =
                     """
                     hello                                | cannot be opened: it is not a Vitrine recording
-                    {"vitrine":21}                       | cannot be opened: it was made by a newer Vitrine. It has version 21; this Vitrine reads versions 3 to 20
-                    {"vitrine":2,"events":0}             | cannot be opened: it was made by an older Vitrine. It has version 2; this Vitrine reads versions 3 to 20
+                    {"vitrine":22}                       | cannot be opened: it was made by a newer Vitrine. It has version 22; this Vitrine reads versions 3 to 21
+                    {"vitrine":2,"events":0}             | cannot be opened: it was made by an older Vitrine. It has version 2; this Vitrine reads versions 3 to 21
                     {"vitrine":"x"}                      | cannot be opened: it is not a Vitrine recording
                     {"vitrine":3,"events":9,"gaps":[5,5]}| cannot be opened: the gaps in its header are not in order
                     {"vitrine":4}                        | is incomplete: it was cut off, or is still being written
