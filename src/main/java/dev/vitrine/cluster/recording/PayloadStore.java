@@ -11,12 +11,9 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -75,58 +72,10 @@ final class PayloadStore implements AutoCloseable {
         final Chunk<CapturedBytes> bodies = new Chunk<>(LINES);
 
         /// Null until the sheet is compressed; until then it may contain anything.
-        volatile @Nullable Index index;
+        volatile @Nullable SheetIndex index;
 
         long from;
         long to;
-    }
-
-    private record Log(String topicId, int partition) {}
-
-    private record Offsets(long first, long last) {
-        Offsets with(Offsets more) {
-            return new Offsets(Math.min(first, more.first), Math.max(last, more.last));
-        }
-    }
-
-    /// What a sheet may contain.
-    ///
-    /// @param frames sorted hashes of the frames' numbers
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares indexes.
-    private record Index(int[] frames, Map<Log, Offsets> logs) {
-        static Index of(List<CapturedBytes> bodies) {
-            int[] frames = new int[bodies.size()];
-            int count = 0;
-            Map<Log, Offsets> logs = new HashMap<>();
-            for (CapturedBytes body : bodies) {
-                switch (body) {
-                    case CapturedBytes.Frame frame ->
-                            frames[count++] =
-                                    hash(frame.node(), frame.connection(), frame.correlationId());
-                    case CapturedBytes.Batches batches ->
-                            logs.merge(
-                                    new Log(batches.topicId(), batches.partition()),
-                                    new Offsets(batches.firstOffset(), batches.lastOffset()),
-                                    Offsets::with);
-                }
-            }
-            int[] sorted = Arrays.copyOf(frames, count);
-            Arrays.sort(sorted);
-            return new Index(sorted, logs);
-        }
-
-        static int hash(int node, long connection, int correlationId) {
-            return Objects.hash(node, connection, correlationId);
-        }
-
-        boolean mayHold(int frame) {
-            return Arrays.binarySearch(frames, frame) >= 0;
-        }
-
-        boolean mayHold(Log log, long from, long to) {
-            Offsets there = logs.get(log);
-            return there != null && there.first < to && from <= there.last;
-        }
     }
 
     /// @param bytesMax compressed size of the file
@@ -189,7 +138,7 @@ final class PayloadStore implements AutoCloseable {
     }
 
     private void pack(Sheet sheet) {
-        Index index = Index.of(sheet.bodies.items());
+        SheetIndex index = new SheetIndex(sheet.bodies.items());
         int length = sheet.bodies.pack().length;
         synchronized (file) {
             long from = nextPlace + length > bytesMax ? 0 : nextPlace;
@@ -242,10 +191,10 @@ final class PayloadStore implements AutoCloseable {
     /// A request and its response, as far as they are stored and existed at a time.
     RequestResponse exchange(int node, long connection, int correlationId, long untilMs) {
         RequestResponse found = RequestResponse.FORGOTTEN;
-        int hash = Index.hash(node, connection, correlationId);
+
         for (Sheet sheet : newestFirst()) {
-            Index index = sheet.index;
-            if (index != null && !index.mayHold(hash)) {
+            SheetIndex index = sheet.index;
+            if (index != null && !index.mayHold(node, connection, correlationId)) {
                 continue;
             }
             for (CapturedBytes body : on(sheet).reversed()) {
@@ -272,14 +221,13 @@ final class PayloadStore implements AutoCloseable {
             long to,
             LongToIntFunction epochAt,
             LoggedRecord.Extent extent) {
-        Log log = new Log(topicId, partition);
         Map<Long, LoggedRecord> found = new TreeMap<>();
         for (Sheet sheet : newestFirst()) {
             if (found.size() == to - from) {
                 break;
             }
-            Index index = sheet.index;
-            if (index != null && !index.mayHold(log, from, to)) {
+            SheetIndex index = sheet.index;
+            if (index != null && !index.mayHold(topicId, partition, from, to)) {
                 continue;
             }
             for (CapturedBytes body : on(sheet)) {
