@@ -25,6 +25,8 @@ public record LinkEnd(int node, String client) {
     private static final Pattern NAME =
             Pattern.compile("[a-zA-Z0-9._\\-[^\\p{ASCII}\\p{Z}\\p{Cc}]]+");
 
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+");
+
     /// A node by its number; [#CLIENTS] for -1.
     public static LinkEnd of(int node) {
         return new LinkEnd(node, "");
@@ -64,7 +66,7 @@ public record LinkEnd(int node, String client) {
     /// Whether a word can only be the id of a client.
     public static boolean isName(String word) {
         return NAME.matcher(word).matches()
-                && !word.matches("-?\\d+")
+                && !NUMBER.matcher(word).matches()
                 && !word.equals("any")
                 && !word.equals("clients")
                 && !word.equals("controller")

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Adds the clients that find a new leader or coordinator to the episode of the decision.
@@ -156,10 +157,11 @@ final class ClientSwitches implements Copyable {
     private void answered(Exchange exchange, Event.ResponseSent answer) {
         Event.RequestReceived request = exchange.request;
         if (exchange.api == RequestApi.METADATA
+                && !leaders.isEmpty()
                 && cluster.clients().usesRecords(request.clientId())) {
+            Predicate<TopicPartition> isUsed = cluster.usedBy(request.clientId());
             leaders.forEach((id, leader) -> {
-                if (request.topics().contains(id.topic())
-                        && !cluster.readsOnlyOthers(request.clientId(), id)) {
+                if (request.topics().contains(id.topic()) && isUsed.test(id)) {
                     tell(exchange, leader, Arrow.Kind.WHO_LEADS, Arrow.Kind.LEADER);
                 }
             });

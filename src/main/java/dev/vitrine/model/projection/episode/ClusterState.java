@@ -112,14 +112,17 @@ record ClusterState(
                 .collect(Collectors.toSet());
     }
 
-    /// Whether a client is a member of a group, and does not own a partition.
-    boolean readsOnlyOthers(String client, TopicPartition id) {
+    /// Which partitions a client may use: those that it owns, or all if it is no member of a group.
+    Predicate<TopicPartition> usedBy(String client) {
         List<Snapshot.MemberView> members =
                 groups.view().stream()
                         .flatMap(each -> each.members().stream())
                         .filter(each -> each.clientId().equals(client))
                         .toList();
-        return !members.isEmpty()
-                && members.stream().noneMatch(each -> each.assignment().contains(id));
+        Set<TopicPartition> owned =
+                members.stream()
+                        .flatMap(each -> each.assignment().stream())
+                        .collect(Collectors.toSet());
+        return id -> members.isEmpty() || owned.contains(id);
     }
 }

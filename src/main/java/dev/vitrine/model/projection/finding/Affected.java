@@ -30,7 +30,7 @@ record Affected(List<PartitionView> partitions, @Nullable Cause cause, List<Wait
     static Stream<Affected> of(
             Snapshot now,
             Stream<PartitionView> all,
-            Function<PartitionView, List<? extends Wait>> reasons) {
+            Function<PartitionView, ? extends List<? extends Wait>> reasons) {
         Map<Optional<Cause>, Affected> byCause = new LinkedHashMap<>();
         all.forEach(partition -> {
             List<Wait> its = List.copyOf(reasons.apply(partition));

@@ -120,7 +120,7 @@ record ReadTroubles(Snapshot now, Waits waits) {
                         .flatMap(each ->
                                 Stream.ofNullable(now.partition(each.id()))
                                         .filter(it -> it.logEnd() > each.position()));
-        return Affected.of(now, read, each -> waits.consumers().ofReader(name, each, null))
+        return Affected.of(now, read, waits.consumers().ofReader(name))
                 .flatMap(them -> ofConsumer(name, them, about).stream());
     }
 

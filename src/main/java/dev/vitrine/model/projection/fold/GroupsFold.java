@@ -29,10 +29,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /// Consumer groups as their coordinators last reported them, and their lag.
@@ -506,7 +507,7 @@ public final class GroupsFold implements Copyable {
 
     private List<Lag> lags(Group group) {
         Map<TopicPartition, String> owners = new HashMap<>();
-        TreeSet<TopicPartition> all = new TreeSet<>(group.committed.keySet());
+        Set<TopicPartition> all = new LinkedHashSet<>(group.committed.keySet());
         for (MemberView member : group.members) {
             for (TopicPartition id : member.assignment()) {
                 owners.put(id, member.memberId());
@@ -517,7 +518,7 @@ public final class GroupsFold implements Copyable {
         group.shares.view().partitions().forEach(each -> shared.put(each.id(), each));
         all.addAll(shared.keySet());
         List<Lag> lags = new ArrayList<>();
-        for (TopicPartition id : all) {
+        for (TopicPartition id : all.stream().sorted().toList()) {
             PartitionView partition = topics.partition(id);
             if (partition != null && group.isShared()) {
                 long end = partition.highWatermark();

@@ -17,6 +17,6 @@ public final class NumberedName {
     }
 
     public static String clientIdOf(String name) {
-        return NUMBER.matcher(name).replaceFirst("");
+        return name.contains(" #") ? NUMBER.matcher(name).replaceFirst("") : name;
     }
 }

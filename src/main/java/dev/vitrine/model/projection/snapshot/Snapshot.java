@@ -1164,16 +1164,19 @@ public record Snapshot(
         if (group == null) {
             return false;
         }
-        List<String> its =
-                group.members().stream()
-                        .filter(member -> member.clientId().equals(client.name()))
-                        .map(MemberView::memberId)
-                        .toList();
-        return group.shares().paused().contains(client.name())
-                || group.past().open().stream()
-                        .anyMatch(hold ->
-                                hold.ownership() == GroupHistory.Ownership.PAUSED
-                                        && its.contains(hold.memberId()));
+        if (group.shares().paused().contains(client.name())) {
+            return true;
+        }
+        for (GroupHistory.Hold hold : group.past().open()) {
+            if (hold.ownership() == GroupHistory.Ownership.PAUSED
+                    && group.members().stream()
+                            .anyMatch(member ->
+                                    member.clientId().equals(client.name())
+                                            && member.memberId().equals(hold.memberId()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public @Nullable GroupView group(String name) {

@@ -139,11 +139,15 @@ public record ConsumerWaits(
                                                 Message.of("%s was paused", consumer.name()))));
     }
 
-    /// Why one consumer gets no records of a partition that it reads.
-    public List<Wait> ofReader(String name, PartitionView partition, @Nullable GroupView group) {
-        List<Wait> reasons = ofClient(name);
-        reasons.addAll(of(name, partition, group));
-        return reasons;
+    /// Why one consumer gets no records of a partition that it reads. Keep the function for all
+    /// partitions of the consumer: it computes their common reasons only once.
+    public Function<PartitionView, List<Wait>> ofReader(String name) {
+        List<Wait> common = ofClient(name);
+        return partition -> {
+            List<Wait> reasons = new ArrayList<>(common);
+            reasons.addAll(of(name, partition, null));
+            return reasons;
+        };
     }
 
     /// Why one consumer gets no records, whatever the partition.

@@ -60,7 +60,7 @@ public final class NodeWaits {
 
     public boolean works(int id) {
         NodeView node = snapshot.node(id);
-        return node != null && node.isUp() && !isPaused(id);
+        return node != null && node.isUp() && node.state() != NodeState.PAUSED;
     }
 
     boolean isPaused(int id) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /// Why a producer's records wait at one moment.
 public record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits partitions) {
@@ -64,13 +65,23 @@ public record ProducerWaits(Snapshot snapshot, NodeWaits nodes, PartitionWaits p
     ///
     /// @param partition null for a record that has no partition yet
     public List<Wait> ofRecords(ClientView producer, @Nullable PartitionView partition) {
-        List<Wait> reasons = new ArrayList<>(DeniedWaits.of(snapshot, producer.name()));
-        if (partition != null) {
-            reasons.addAll(of(producer, partition));
-        }
-        reasons.addAll(ofAllPartitions(producer));
-        reasons.addAll(withoutMetadata(producer));
-        return reasons;
+        return ofRecords(producer).apply(partition);
+    }
+
+    /// Keep the function for all partitions of the producer: it computes their common reasons only
+    /// once.
+    public Function<@Nullable PartitionView, List<Wait>> ofRecords(ClientView producer) {
+        List<Wait> first = List.copyOf(DeniedWaits.of(snapshot, producer.name()));
+        List<Wait> last = new ArrayList<>(ofAllPartitions(producer));
+        last.addAll(withoutMetadata(producer));
+        return partition -> {
+            List<Wait> reasons = new ArrayList<>(first);
+            if (partition != null) {
+                reasons.addAll(of(producer, partition));
+            }
+            reasons.addAll(last);
+            return reasons;
+        };
     }
 
     private List<Wait> ofAllPartitions(ClientView producer) {
