@@ -25,6 +25,7 @@ import com.tngtech.archunit.lang.ArchRule;
 
 import dev.vitrine.cluster.live.files.RetriedFiles;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.support.text.Message;
 
@@ -222,30 +223,48 @@ final class ArchitectureTest {
         return call.getTargetOwner().getPackageName().equals("dev.vitrine.picture.scene")
                 && call.getName()
                         .matches(
-                                "explains|willExplain|isLesson|isPuzzle|isExplored|isFocused|showsAll|showsInternals|refersTo|chapterRefersTo|references");
+                                "explains|willExplain|isLesson|isPuzzle|isExplored|isFocused|showsAll|showsInternals|refersTo|chapterRefersTo|references|stepReferences");
     }
 
+    @Test
+    void noLayoutSeesTheOptionsOfTheStage() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("dev.vitrine.picture.*..")
+                        .and()
+                        .resideOutsideOfPackages(
+                                "dev.vitrine.picture.scene", "dev.vitrine.picture.sides")
+                        .should()
+                        .dependOnClassesThat(name(StageOptions.class.getName()))
+                        .because("the scene decides the content, and a layout draws it"));
+    }
+
+    /// The other classes choose words: the rules and marks of signs, and the content of cards and
+    /// of the grid.
     @Test
     void codeThatOnlyDrawsDoesNotKnowTheAudience() {
         check(
                 noClasses()
                         .that()
-                        .resideInAnyPackage(
-                                "dev.vitrine.picture.shapes..",
-                                "dev.vitrine.picture.logs..",
-                                "dev.vitrine.picture.signs",
-                                "dev.vitrine.picture.words..",
-                                "dev.vitrine.picture.motion.records..",
-                                "dev.vitrine.picture.motion.timing..")
+                        .resideInAPackage("dev.vitrine.picture.*..")
+                        .and()
+                        .resideOutsideOfPackages(
+                                "dev.vitrine.picture.scene",
+                                "dev.vitrine.picture.signs.rules",
+                                "dev.vitrine.picture.signs.marks")
+                        .and()
+                        .haveNameNotMatching(
+                                ".*\\.(clients\\.\\w+(Summary|Note|Notes|Words)|clients\\.(ChangedLog|ClientState|GroupHead|LagChart|NameTag|NoteOnCard|ReplicaList)|parts\\.(Countdowns|NamedSigns|RightsWords)|grid\\.Grid(Model|Groups|Members))(\\$.*)?")
                         .should()
                         .accessTargetWhere(
                                 describe(
                                         "asks for the audience",
                                         ArchitectureTest::asksForTheAudience))
-                        .because("the scene knows the audience; ask StageScene.shows"));
+                        .because("the scene knows the audience; declare a Feature"));
     }
 
-    /// Those that are left choose a wording or a layout. Lower the limit when you remove some.
+    /// Those that are left choose a wording. Lower the limit when you remove some.
     @Test
     void questionsAboutTheAudienceOutsideTheSceneDoNotGrow() {
         assertThat(
@@ -256,8 +275,8 @@ final class ArchitectureTest {
                                 .flatMap(each -> each.getAccessesFromSelf().stream())
                                 .filter(ArchitectureTest::asksForTheAudience)
                                 .count())
-                .as("questions about the audience; declare a sign and ask StageScene.shows instead")
-                .isLessThanOrEqualTo(351);
+                .as("questions about the audience; declare a Sign or a Feature instead")
+                .isLessThanOrEqualTo(97);
     }
 
     @Test

@@ -30,6 +30,7 @@ import dev.vitrine.picture.motion.records.RecordDots;
 import dev.vitrine.picture.motion.timing.RecordFlow.Transfer;
 import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.playback.PhaseList;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.ReceivedRecords;
@@ -39,6 +40,7 @@ import dev.vitrine.picture.scene.ShownPhase;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.StepNeeds;
+import dev.vitrine.picture.scene.StreamsProgram;
 import dev.vitrine.picture.scene.ViewState;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Colour;
@@ -419,7 +421,7 @@ public final class StageLayout implements DrawingSource {
         }
         Snapshot undelayed =
                 input.snapshot() == frame.snapshot() ? frame.moment().snapshot() : input.snapshot();
-        if (StreamsPicture.wanted(options, undelayed).isPresent()) {
+        if (StreamsProgram.wanted(options, undelayed).isPresent()) {
             // No records travel there, so logs and counts change together.
             return drawNow(input.with(undelayed), measure);
         }
@@ -516,10 +518,10 @@ public final class StageLayout implements DrawingSource {
     /// The chart that replaces the brokers, if the step asks for one: a stream program, or groups
     /// side by side.
     private Optional<Drawing> chart(StageScene scene, DrawingInput input, TextMeasure measure) {
-        return StreamsPicture.wanted(options, input.snapshot())
+        return StreamsProgram.wanted(options, input.snapshot())
                 .map(program -> new StreamsPicture(program, input, scene, contents, measure).draw())
                 .or(() ->
-                        GroupsSideBySide.isWanted(options)
+                        scene.has(Feature.GROUPS_CHART)
                                 ? Optional.of(
                                         new GroupsSideBySide(input, scene, contents, measure)
                                                 .draw())
@@ -557,7 +559,7 @@ public final class StageLayout implements DrawingSource {
         StageGeometry cards = fit.cards();
         if (cards == null) {
             boolean hasWholeRows =
-                    isNarrow && !options.isLesson() && input.width() >= WHOLE_ROWS_FROM;
+                    isNarrow && scene.has(Feature.WHOLE_ROWS) && input.width() >= WHOLE_ROWS_FROM;
             return asGrid(hasWholeRows ? scene.wide() : scene, input, measure);
         }
         StageGeometry geometry = fit.withRoomForLanes(cards);
@@ -570,7 +572,7 @@ public final class StageLayout implements DrawingSource {
                 width,
                 height,
                 chosen,
-                options.isLesson() && !isCompact,
+                scene.has(Feature.GROWING_CELLS) && !isCompact,
                 isNarrow ? bands(scene, width, measure) : null,
                 measure);
     }
@@ -623,7 +625,7 @@ public final class StageLayout implements DrawingSource {
     /// The partitions that the grid scrolls to: those of a new selection, or those that the step's
     /// text refers to.
     private List<TopicPartition> wanted(StageScene scene, DrawingInput input) {
-        return options.isLesson()
+        return scene.has(Feature.NAMED_ROWS)
                 ? new ReferencedRows(scene).ofStep()
                 : Stream.ofNullable(input.selection())
                         .filter(each -> !each.equals(laidOutSelection))

@@ -1,7 +1,6 @@
 package dev.vitrine.picture.frames;
 
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.picture.frames.clients.ReplicaList;
 import dev.vitrine.picture.frames.geometry.ExploredLevels;
@@ -14,8 +13,8 @@ import dev.vitrine.picture.frames.wires.RequestBarriers;
 import dev.vitrine.picture.scene.BatchSigns;
 import dev.vitrine.picture.scene.ChapterNeeds;
 import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.MarkRoom;
-import dev.vitrine.picture.scene.ReferencedRows;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.StepNeeds;
 import dev.vitrine.picture.scene.ZoomLevel;
@@ -56,7 +55,7 @@ public record CardFit(
     /// Whether the grid is a suitable layout for this scene.
     boolean suitsGrid() {
         int partitions = scene.rowsOfChapter();
-        if (!scene.options().isLesson()) {
+        if (scene.has(Feature.GRID_FIRST)) {
             // Only the grid has the menu of a topic, and the handles of the network.
             return scene.opened() == null
                     && (partitions != 1
@@ -72,7 +71,7 @@ public record CardFit(
     /// Whether to use the grid even if cards fit. In a lesson, a single broker or one log per
     /// broker looks better on cards.
     private boolean prefersGrid() {
-        return !scene.options().isLesson()
+        return scene.has(Feature.GRID_FIRST)
                 || scene.chapterNeeds().picture() == Lesson.Picture.GRID
                 || (scene.brokers().size() > 1
                         && scene.brokers().stream().anyMatch(node -> rowsOn(node) > 1));
@@ -80,30 +79,32 @@ public record CardFit(
 
     /// The geometry of the brokers' cards; null if the stage is a grid.
     public @Nullable StageGeometry cards() {
-        boolean isLesson = scene.options().isLesson();
+        boolean needsCells = scene.has(Feature.CELLS_BEFORE_ROWS);
         boolean suitsGrid = suitsGrid();
         if (isOfGridOnly(chosen) || (suitsGrid && prefersGrid())) {
             return null;
         }
         // A film never chooses the zoom level RECORDS automatically.
         boolean mayShowRecords =
-                chosen == null ? isLesson || scene.isExplored() : chosen == ZoomLevel.RECORDS;
+                chosen == null
+                        ? needsCells || scene.has(Feature.NAMED_SMALL_CELLS)
+                        : chosen == ZoomLevel.RECORDS;
         StageGeometry records = withRoomForMarks();
         if (chosen != null) {
             return mayShowRecords ? records : at(chosen, MarkRoom.TIGHT);
         }
         if (mayShowRecords
-                && (isLesson || ExploredLevels.hasSigns(scene, records))
+                && (needsCells || ExploredLevels.hasSigns(scene, records))
                 && hasRoomForRecords(records)) {
             return records;
         }
-        if (isLesson && scene.isNarrow()) {
+        if (needsCells && scene.isNarrow()) {
             // Let the stage scroll, because only named cells have all signs.
             return suitsGrid ? null : records;
         }
         StageGeometry lanes = at(ZoomLevel.LANES, MarkRoom.TIGHT);
         int cells = RowMeasures.of(measure, scene, lanes).cells(lanes.cards().getFirst().width());
-        boolean fits = hasRoom(lanes) && (isLesson || cells >= CELLS_MIN);
+        boolean fits = hasRoom(lanes) && (needsCells || cells >= CELLS_MIN);
         return scene.opened() != null || (fits && !suitsGrid) ? lanes : null;
     }
 
@@ -155,9 +156,9 @@ public record CardFit(
                 scene.hasInternal(),
                 RecordMeasures.around(scene, room),
                 RecordMeasures.caption(scene),
-                scene.isExplored(),
+                scene.has(Feature.NAMED_SMALL_CELLS),
                 bands == null ? sides : StageGeometry.Sides.narrow(bands),
-                grows || scene.isExplored(),
+                grows || scene.has(Feature.NAMED_SMALL_CELLS),
                 scene.controllers().size(),
                 room);
     }
@@ -182,7 +183,7 @@ public record CardFit(
         return new StageGeometry.Sides(
                 scene.hasProducers(),
                 scene.hasConsumers()
-                        || scene.chapterRefersTo(Sign.REPLICA_LIST)
+                        || scene.has(Feature.ROOM_FOR_REPLICA_LISTS)
                         || !ReplicaList.shown(scene).isEmpty(),
                 new BatchSigns(scene).isLessonAboutBatches());
     }
@@ -220,8 +221,7 @@ public record CardFit(
     /// Whether the chapter refers to records, and the rows at the level LANES are high enough for
     /// record names.
     private boolean hasWantedNames(StageGeometry lanes) {
-        return scene.references().anyMatch(ReferencedRows::needsCells)
-                && RowMeasures.hasNames(scene, lanes);
+        return scene.has(Feature.NAMED_RECORDS) && RowMeasures.hasNames(scene, lanes);
     }
 
     private boolean hasRoomForRecords(StageGeometry records) {

@@ -20,6 +20,7 @@ import dev.vitrine.picture.frames.wires.NarrowWires;
 import dev.vitrine.picture.frames.wires.RefusedLines;
 import dev.vitrine.picture.frames.wires.Routes;
 import dev.vitrine.picture.motion.episode.Stations;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
@@ -85,7 +86,7 @@ public record CardStage(
             lines.draw();
             new RefusedLines(above, scene, geometry, brokers, places, placer.taken()).draw();
             LineSigns.draw(layers.top(), input.palette(), scene, lines, placer.taken());
-            if (scene.isFocused()) {
+            if (!scene.has(Feature.UNNAMED_SIGNS)) {
                 List<DrawnElement> drawn =
                         Stream.of(above, layers.top())
                                 .flatMap(layer ->
@@ -98,7 +99,7 @@ public record CardStage(
             }
             routes = lines;
         }
-        if (scene.options().isLesson()) {
+        if (scene.has(Feature.TURN_BUTTONS)) {
             // A lesson explains the signs itself, so the legend's line holds the buttons of the
             // student's turn.
             TurnButtons.draw(above, scene, TurnButtons.OnCards.ALL, geometry.legend());
@@ -158,10 +159,10 @@ public record CardStage(
 
     @Override
     public void drawHeld(DrawingBuilder drawing, DrawingInput input, TakenPlaces taken) {
-        if (scene.options().showsAll() && routes instanceof LinkLines lines) {
+        if (scene.has(Feature.HELD_FRAMES) && routes instanceof LinkLines lines) {
             new HeldFrames(lines, geometry, scene.nodes(), input.selection())
-                    .draw(drawing, input, scene.options(), taken);
-        } else if (scene.options().showsInternals()) {
+                    .draw(drawing, input, scene, taken);
+        } else if (scene.has(Feature.HELD_COUNTS)) {
             HeldFrames.countAt(drawing, input.snapshot().traffic(), scene.brokers(), cards());
         }
     }

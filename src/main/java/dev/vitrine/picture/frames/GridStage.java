@@ -37,6 +37,7 @@ import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.frames.wires.HeldFrames;
 import dev.vitrine.picture.frames.wires.Routes;
 import dev.vitrine.picture.motion.episode.Stations;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.ReferencedRows;
@@ -132,7 +133,7 @@ public final class GridStage implements Arrangement {
                 Math.max(
                         scene.isNarrow() ? NARROW_HEIGHT : HEIGHT_MIN,
                         Math.floor(height) - top - LAST_LINE);
-        boolean hasProducers = !scene.options().isLesson() || scene.hasProducers();
+        boolean hasProducers = scene.has(Feature.PRODUCERS_AT_TOP) || scene.hasProducers();
         // If the width is short, omit the producers in favour of the brokers.
         hasProducers &=
                 !scene.isNarrow() && width >= WITHOUT_BROKERS + scene.brokers().size() * BROKER_MIN;
@@ -229,7 +230,7 @@ public final class GridStage implements Arrangement {
         wires.draw(layers.below(), above, placer);
         routes = wires;
         new HeldOnLanes(above, scene, wires, placer.taken()).draw(input.palette());
-        if (!scene.isNarrow() && model.readers().isEmpty() && scene.options().showsInternals()) {
+        if (!scene.isNarrow() && model.readers().isEmpty() && scene.has(Feature.ALL_CLIENTS)) {
             ColumnItem.Empty empty = ColumnItem.Empty.of(scene, false);
             Box column = frame.readers();
             Box box = new Box(column.x(), column.y(), column.width(), empty.height());
@@ -271,7 +272,7 @@ public final class GridStage implements Arrangement {
                         .filter(each -> !model.visitors().contains(each))
                         .count();
         double height =
-                scene.options().isLesson()
+                !scene.has(Feature.PRODUCERS_AT_TOP)
                         ? producers.height()
                         : (Math.max(1, count) + 1) * PRODUCER_HEIGHT;
         return new Box(
@@ -318,7 +319,7 @@ public final class GridStage implements Arrangement {
                 .ifPresent(note -> placer.add(note, places));
         new Countdowns(scene)
                 .of(node)
-                .filter(its -> its.isReferenced() || !scene.isFocused())
+                .filter(its -> its.isReferenced() || scene.has(Feature.UNNAMED_SIGNS))
                 .ifPresent(its -> its.add(drawing, placer, places));
     }
 
@@ -362,10 +363,10 @@ public final class GridStage implements Arrangement {
         double right = Math.min(end, line.right() + MORE_WIDTH);
         double left = Math.max(0, Math.min(line.x(), right - LEGEND_MIN));
         Box legend = new Box(left, line.y(), right - left, LAST_LINE);
-        if (scene.options().isLesson() && !frame.scrolls()) {
+        if (scene.has(Feature.TURN_BUTTONS) && !frame.scrolls()) {
             TurnButtons.draw(
                     drawing, scene, buttons(), line.union(noteLine()).union(readersLine()));
-        } else if (scene.options().isLesson()) {
+        } else if (scene.has(Feature.TURN_BUTTONS)) {
             double x = scrollButtons(drawing, noteLine());
             TurnButtons.draw(
                     drawing, scene, buttons(), new Box(x, line.y(), line.right() - x, LAST_LINE));
@@ -390,7 +391,7 @@ public final class GridStage implements Arrangement {
             }
         }
         if (!hidden.isEmpty()) {
-            double x = scene.options().isLesson() ? readersLine().x() : end + BUTTON_GAP;
+            double x = scene.has(Feature.TURN_BUTTONS) ? readersLine().x() : end + BUTTON_GAP;
             ClientColumns.more(
                     drawing, scene, "hidden-consumers", hidden.size(), hidden, x, line.centreY());
         }
@@ -477,7 +478,7 @@ public final class GridStage implements Arrangement {
 
     @Override
     public void drawHeld(DrawingBuilder drawing, DrawingInput input, TakenPlaces taken) {
-        if (scene.options().showsInternals()) {
+        if (scene.has(Feature.HELD_COUNTS)) {
             List<Box> cards = new ArrayList<>(cards());
             IntStream.range(0, strip.count()).mapToObj(strip::card).forEach(cards::add);
             HeldFrames.countAt(drawing, input.snapshot().traffic(), scene.nodes(), cards);

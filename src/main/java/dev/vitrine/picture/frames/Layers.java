@@ -48,7 +48,7 @@ record Layers(DrawingBuilder below, DrawingBuilder above, DrawingBuilder top, Pl
         Drawing cards = above.drawing(width, height);
         Callout callout = new Callout(top, placer.taken(), area);
         Pins.draw(callout, cards, scene);
-        AnswerMarks.draw(callout, below, cards, scene.options().answers());
+        AnswerMarks.draw(callout, below, cards, scene.answers());
         return new StageDrawing(
                 below.drawing(width, height),
                 cards,

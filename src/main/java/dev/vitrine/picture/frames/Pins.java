@@ -64,10 +64,7 @@ public final class Pins {
 
     static void draw(Callout callout, Drawing stage, StageScene scene) {
         DrawingBuilder drawing = callout.drawing();
-        List<Reference> pins =
-                scene.options().references().stream()
-                        .filter(each -> each.sign() == Sign.PIN)
-                        .toList();
+        List<Reference> pins = scene.pins();
         for (int i = 0; i < pins.size(); i++) {
             Reference pin = pins.get(i);
             List<End> ends =

@@ -12,11 +12,11 @@ import dev.vitrine.picture.motion.episode.EpisodeMarks;
 import dev.vitrine.picture.motion.records.RecordDots;
 import dev.vitrine.picture.motion.timing.FreePlayPace;
 import dev.vitrine.picture.motion.timing.RecordFlow;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.scene.ShownPhase;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -104,7 +104,7 @@ public final class StageDrawing {
             List<RecordFlow.Transfer> transfers,
             @Nullable ShownPhase phase,
             TextMeasure measure) {
-        StageOptions options = scene().options();
+        StageScene scene = scene();
         DrawingBuilder moving = new DrawingBuilder(measure);
         new RecordDots(arrangement.routes(), scene(), contents, arrangement.replicaShapes(), taken)
                 .draw(
@@ -112,7 +112,7 @@ public final class StageDrawing {
                         transfers.stream().filter(this::isOnStage).toList(),
                         input,
                         above.elements());
-        if (!options.isLesson()) {
+        if (scene.has(Feature.TRAFFIC_NOTE)) {
             try (var _ = moving.as(ShapeKey.of("traffic"))) {
                 drawTrafficNote(moving, input);
             }
@@ -123,10 +123,9 @@ public final class StageDrawing {
             arrangement.drawHeld(standing, input, taken.with(standing));
         }
         Pulsing.draw(standing, above.elements(), input, scene().pulsingEndMs());
-        if (options.lit() != null) {
+        if (scene.lit() != null) {
             ReferencedElements.of(
-                            options.lit(),
-                            joined(below.elements(), above.elements(), top.elements()))
+                            scene.lit(), joined(below.elements(), above.elements(), top.elements()))
                     .drawRings(standing);
         }
         if (phase != null) {
@@ -138,14 +137,14 @@ public final class StageDrawing {
         Drawing onTop = standing.drawing(input.width(), above.height());
         Rest still = rest(input, measure);
         List<Drawing> layers =
-                options.isLesson()
+                scene.has(Feature.DIMMING)
                         ? List.of(still.dimmed, between, top, onTop)
                         : List.of(below, above, between, top, onTop, still.rings);
         // Rings come first, so that the mouse still reaches the elements inside them. The buttons
         // of a card come last, because the card may be a clickable answer.
         List<DrawnElement> cards = above.elements();
         List<DrawnElement> buttons = List.of();
-        if (!options.answers().offered().isEmpty()) {
+        if (!scene.answers().offered().isEmpty()) {
             buttons = cards.stream().filter(each -> each.action() != null).toList();
             cards = cards.stream().filter(each -> each.action() == null).toList();
         }
@@ -177,11 +176,12 @@ public final class StageDrawing {
             DrawingBuilder pointing = new DrawingBuilder(measure);
             Rings.draw(pointing, above.elements(), pointedOut(input));
             Drawing rings = pointing.drawing(input.width(), above.height());
-            List<DrawnElement> bright = scene().isFocused() ? List.of() : rings.elements();
+            List<DrawnElement> bright =
+                    !scene().has(Feature.UNNAMED_SIGNS) ? List.of() : rings.elements();
             known =
                     new Rest(
                             rings,
-                            scene().options().isLesson()
+                            scene().has(Feature.DIMMING)
                                     ? arrangement
                                             .dimming(bright, above.elements())
                                             .apply(List.of(below, above))
@@ -192,7 +192,7 @@ public final class StageDrawing {
     }
 
     private List<Subject> pointedOut(DrawingInput input) {
-        return scene().options().isLesson()
+        return scene().has(Feature.DIMMING)
                 ? Dimming.withTopics(input.pointedOut(), input.snapshot())
                 : input.pointedOut();
     }

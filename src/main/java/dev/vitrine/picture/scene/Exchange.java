@@ -82,7 +82,7 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
     /// instead.
     public static List<Exchange> of(StageScene scene) {
         List<Exchange> all = new ArrayList<>();
-        if (!scene.options().showsInternals()) {
+        if (!scene.has(Feature.EACH_LINK)) {
             for (ClientView client : scene.left()) {
                 if (client.produces() && !isDenied(scene, client.name(), client.topic())) {
                     all.addAll(of(scene, client));
@@ -277,19 +277,19 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
     }
 
     /// Whether several requests are held, each with one batch.
-    public boolean holdsBatches(StageOptions options) {
+    public boolean holdsBatches(StageScene scene) {
         return kind == Kind.REQUEST_HELD
                 && held > 1
                 && partitions().size() == 1
-                && options.explains(Term.BATCH);
+                && scene.explains(Term.BATCH);
     }
 
     /// The label of the barrier; empty for none.
-    public String barrier(StageOptions options) {
+    public String barrier(StageScene scene) {
         return switch (kind) {
             case CUT -> say("no connection");
             case WRONG_ADDRESS -> say("wrong address: nobody listens");
-            case REQUEST_HELD -> holdsBatches(options) ? say("%s batches held", held) : say("held");
+            case REQUEST_HELD -> holdsBatches(scene) ? say("%s batches held", held) : say("held");
             case THROTTLED -> say("must wait %s", Durations.of(pauseMs));
             case REQUEST_LOST -> say("never arrived");
             case UNANSWERED ->
@@ -303,9 +303,9 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
     }
 
     /// The label for the broker's answer, or for the producer's wait; empty for neither.
-    public String answer(StageOptions options) {
+    public String answer(StageScene scene) {
         if (!error().isEmpty()) {
-            return UnknownOutcome.isUnknownAfter(error()) ? unconfirmed() : refusal(options);
+            return UnknownOutcome.isUnknownAfter(error()) ? unconfirmed() : refusal(scene);
         }
         return switch (kind) {
             case WAITING -> say("no answer yet");
@@ -332,11 +332,11 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
         return attempt.number() == 2 ? say("2nd try: stored") : say("stored");
     }
 
-    private String notTheLeader(StageOptions options) {
-        if (options.explains(Term.METADATA) && attempt.leader() >= 0) {
+    private String notTheLeader(StageScene scene) {
+        if (scene.explains(Term.METADATA) && attempt.leader() >= 0) {
             return say("broker %s leads", attempt.leader());
         }
-        return options.explains(Term.LEADER) ? say("not the leader") : "";
+        return scene.explains(Term.LEADER) ? say("not the leader") : "";
     }
 
     /// The label for an error with an unknown outcome. An injected error has its own label, because
@@ -347,17 +347,17 @@ public record Exchange(ClientView producer, Kind kind, Attempt attempt, int held
                 : say(UnknownOutcome.message(error()));
     }
 
-    private String refusal(StageOptions options) {
+    private String refusal(StageScene scene) {
         if (attempt.injected()) {
             return say("refused: %s", say("injected error"));
         }
         String why =
                 switch (error()) {
-                    case "NOT_LEADER_OR_FOLLOWER" -> notTheLeader(options);
+                    case "NOT_LEADER_OR_FOLLOWER" -> notTheLeader(scene);
                     case "NOT_ENOUGH_REPLICAS" ->
-                            options.explains(Term.REPLICA) ? say("not enough replicas") : "";
+                            scene.explains(Term.REPLICA) ? say("not enough replicas") : "";
                     case "INVALID_PRODUCER_EPOCH", "PRODUCER_FENCED" ->
-                            options.explains(Term.FENCED_PRODUCER) ? say("old epoch") : "";
+                            scene.explains(Term.FENCED_PRODUCER) ? say("old epoch") : "";
                     case "MESSAGE_TOO_LARGE", "RECORD_LIST_TOO_LARGE" -> say("too large");
                     case "OUT_OF_ORDER_SEQUENCE_NUMBER" -> say("wrong order");
                     default -> "";

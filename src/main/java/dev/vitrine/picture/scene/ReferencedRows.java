@@ -7,12 +7,14 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.SignTrait;
 import dev.vitrine.lesson.Spot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Subject;
 
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,6 +57,23 @@ public record ReferencedRows(StageScene scene) {
                         scene.references().flatMap(each -> each.subjects().stream()),
                         needs == null ? Stream.empty() : needs.ofChapter().stream());
         return Stream.concat(shown(named).stream(), ofStep().stream()).distinct().toList();
+    }
+
+    /// The offsets of a partition that the step names or offers as answers, as one range.
+    public Optional<Range> offsetsIn(TopicPartition id) {
+        Subject own = new Subject.OfPartition(id.topic(), id.partition());
+        Stream<Range> answers =
+                scene.answers().in(id).stream()
+                        .map(spot -> new Range(spot.offset(), spot.offset() + 1));
+        Stream<Range> texts =
+                scene.stepReferences().stream()
+                        .filter(each -> each.subjects().contains(own))
+                        .flatMap(each -> Stream.ofNullable(each.offsets()));
+        return Stream.concat(answers, texts)
+                .reduce((one, other) ->
+                        new Range(
+                                Math.min(one.from(), other.from()),
+                                Math.max(one.to(), other.to())));
     }
 
     private List<TopicPartition> shown(Stream<Subject> things) {

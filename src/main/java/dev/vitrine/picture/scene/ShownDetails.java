@@ -3,6 +3,7 @@ package dev.vitrine.picture.scene;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.shapes.SignMeaning;
 
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +75,32 @@ public record ShownDetails(StageScene scene, ViewState.Attention attention) {
         return areAll()
                 || thing.equals(owner(attention.pointedAt()))
                 || thing.equals(owner(attention.selection()));
+    }
+
+    /// Whether a sign that a layout draws itself gets an element of its own, for a text to point
+    /// at.
+    public boolean ofSign(SignMeaning meaning) {
+        return scene.refersTo(meaning);
+    }
+
+    /// Whether a sign without room becomes a callout.
+    public boolean ofCallout(Sign sign) {
+        return scene.refersTo(sign);
+    }
+
+    /// Whether a client's barrier has its words even if another barrier has the same.
+    public boolean ofEachBarrier(String client) {
+        return scene.refersTo(new Subject.OfClient(client));
+    }
+
+    /// Whether a producer's pile must be large enough to read.
+    public boolean ofPile(Subject producer) {
+        return scene.refersTo(Sign.KEPT, producer);
+    }
+
+    /// Whether a chart says which member has just joined a group.
+    public boolean ofNewMember(Subject group) {
+        return !scene.isFocused() || scene.refersTo(Sign.NEW_MEMBER, group);
     }
 
     private boolean isWanted(TopicPartition id) {

@@ -3,6 +3,7 @@ package dev.vitrine.picture.scene;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
+import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.SignTrait;
 import dev.vitrine.lesson.Term;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +68,7 @@ public final class StageScene {
     private final ClientTraffic traffic;
     private final ViewState viewState;
     private final List<PartitionView> partitions;
+    private final Set<Feature> features;
 
     /// A still scene that omits nothing of the snapshot.
     public StageScene(
@@ -171,6 +174,25 @@ public final class StageScene {
                                 .findFirst()
                                 .orElse(Integer.MAX_VALUE)));
         findLagging();
+        this.features = StageContent.of(this);
+    }
+
+    /// A still scene with all labels of free play.
+    public static StageScene ofFreePlay(Snapshot snapshot, long nowMs) {
+        return new StageScene(snapshot, nowMs, StageOptions.EXPLORE, List.of());
+    }
+
+    /// A still scene for a chart of a lesson, with all terms.
+    public static StageScene ofChart(Snapshot snapshot, long nowMs) {
+        return new StageScene(
+                snapshot,
+                nowMs,
+                new StageOptions(true, EnumSet.allOf(Term.class), List.of()),
+                List.of());
+    }
+
+    public boolean has(Feature feature) {
+        return features.contains(feature);
     }
 
     private TopicView withShownPartitions(TopicView topic) {
@@ -250,7 +272,7 @@ public final class StageScene {
     }
 
     /// Whether texts refer to the stage. Then the stage omits the signs that they do not need.
-    public boolean isFocused() {
+    boolean isFocused() {
         return isFocused;
     }
 
@@ -569,12 +591,53 @@ public final class StageScene {
     }
 
     /// Whether a user explores this stage in the window. A film and a lesson are not explored.
-    public boolean isExplored() {
+    boolean isExplored() {
         return viewState.isExplored();
     }
 
-    public StageOptions options() {
+    StageOptions options() {
         return options;
+    }
+
+    public boolean explains(Term term) {
+        return options.explains(term);
+    }
+
+    /// The references in the texts of the step.
+    public List<Reference> stepReferences() {
+        return options.references();
+    }
+
+    /// The lesson's own words on the stage.
+    public List<Reference> pins() {
+        return options.references().stream().filter(each -> each.sign() == Sign.PIN).toList();
+    }
+
+    /// The reference that the mouse is on; null for none.
+    public @Nullable Reference lit() {
+        return options.lit();
+    }
+
+    /// The actions of the student's turn that are still to be done.
+    public List<Action> turn() {
+        return options.turn();
+    }
+
+    public List<TurnControl> turnControls() {
+        return TurnControl.of(options, snapshot);
+    }
+
+    /// All actions of the step.
+    public List<Action> actions() {
+        return options.actions();
+    }
+
+    public StageAnswers answers() {
+        return options.answers();
+    }
+
+    public ShownNames names() {
+        return options.names();
     }
 
     public long nowMs() {
@@ -712,11 +775,6 @@ public final class StageScene {
     private boolean isOnlyArriving(int node, PartitionView partition) {
         return partition.adding().contains(node)
                 && snapshot().throttling().of(partition, node).isEmpty();
-    }
-
-    /// Whether a message on the stage may have the name of a partition.
-    public boolean namesPartitions() {
-        return options.explains(Term.PARTITION);
     }
 
     /// The display name of a client or a group.

@@ -4,13 +4,13 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.parts.Countdowns;
 import dev.vitrine.picture.frames.parts.Tooltips;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageScene;
@@ -170,7 +170,7 @@ public final class BrokerCards {
         rules.ofBroker(node).forEach(note -> placer.add(note, places));
         new Countdowns(scene).of(node).ifPresent(its -> its.add(drawing, placer, places));
         if (geometry.header().hasSecond()
-                && !scene.options().isLesson()
+                && scene.has(Feature.BROKER_SUMMARIES)
                 && !scene.rowsOn(node.id()).isEmpty()) {
             summary(node, card, x, secondY, ground);
         }
@@ -262,7 +262,7 @@ public final class BrokerCards {
         if (scene.leftOut().hasReplicaOn(node.id(), scene.snapshot())) {
             return say("only other topics");
         }
-        if (!scene.options().explains(Term.PARTITION)) {
+        if (!scene.has(Feature.PARTITION_NAMES)) {
             return say("empty");
         }
         // Once there are partitions, they may have been moved away from this broker.
@@ -308,7 +308,7 @@ public final class BrokerCards {
                         new Subject.OfNode(node.id())));
         SignMeaning meaning =
                 SignMeaning.of(Sign.INTERNAL_TOPIC, Colour.ACCENT, new Subject.OfNode(node.id()));
-        if (scene.refersTo(meaning)) {
+        if (scene.details().ofSign(meaning)) {
             double width = Math.min(room, drawing.width(written, TextStyle.SMALL));
             Box box = new Box(card.x() + padding(), y - FOOT_LINE / 2, width, FOOT_LINE);
             drawing.sign("internal-sign-" + node.id(), written, box, meaning);

@@ -5,7 +5,6 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeState;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
@@ -13,9 +12,9 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.CardBadge;
 import dev.vitrine.picture.frames.parts.NodeBadges;
 import dev.vitrine.picture.frames.parts.Tooltips;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.PartState;
 import dev.vitrine.picture.scene.Pulsing;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
@@ -176,7 +175,7 @@ public final class CardHeader {
     }
 
     private boolean isLarge() {
-        return options().isLesson() && card.width() >= LARGE_FROM;
+        return scene.has(Feature.LARGE_HEADINGS) && card.width() >= LARGE_FROM;
     }
 
     /// @return the x at which the free space of the second line starts
@@ -197,7 +196,7 @@ public final class CardHeader {
         NodePills pills = new NodePills(scene, node);
         pill(pills.role());
         health();
-        if (!isColumn && options().isLesson()) {
+        if (!isColumn && scene.has(Feature.RACK_PILLS)) {
             pill(pills.rack());
         } else if (!isColumn && !node.rack().isEmpty() && scene.allows(Sign.RACK)) {
             framed(node.rack(), TextStyle.SMALL, "rack");
@@ -218,12 +217,12 @@ public final class CardHeader {
         return scene.stateOf(node) == PartState.CUT_OFF
                 || (node.fenced()
                         && node.isUp()
-                        && options().explains(Term.CONTROLLER)
+                        && scene.has(Feature.CONTROLLER_WORDS)
                         && (node.state() == NodeState.RUNNING || scene.details().ofStage()));
     }
 
     private boolean isLagging() {
-        return scene.isLagging(node) && options().explains(Term.ISR) && !options().isLesson();
+        return scene.isLagging(node) && scene.has(Feature.LAGGING_BADGES);
     }
 
     /// Draws the badges for the node's state, its role as the controller, and its faults. Each
@@ -313,10 +312,6 @@ public final class CardHeader {
                 return;
             }
         }
-    }
-
-    private StageOptions options() {
-        return scene.options();
     }
 
     /// Draws the replica's role in the header, if the stage has only one partition.
@@ -421,7 +416,7 @@ public final class CardHeader {
 
     /// The state of the node and its age; null while it runs.
     private @Nullable String text() {
-        if (options().isLesson()) {
+        if (scene.has(Feature.PLAIN_WORDS)) {
             String state = NodePills.word(node.state());
             return state == null ? null : say(state);
         }
@@ -569,7 +564,7 @@ public final class CardHeader {
     }
 
     private double buttonSize() {
-        return options().isLesson() && !isNarrow() ? LESSON_BUTTON : BUTTON;
+        return scene.has(Feature.LARGE_HEADINGS) && !isNarrow() ? LESSON_BUTTON : BUTTON;
     }
 
     private List<Button> buttons() {
@@ -591,7 +586,7 @@ public final class CardHeader {
                             what);
             buttons.add(new Button(Verb.RESTART, Shape.Glyph.RESTART, tip));
         }
-        if (options().isLesson()) {
+        if (!scene.has(Feature.ALL_BROKER_BUTTONS)) {
             return buttons;
         }
         // Further buttons go to the left, so that the kill or restart button keeps its position.
@@ -617,7 +612,7 @@ public final class CardHeader {
 
     /// The effect of a button in the student's turn; null if the button is not part of the turn.
     private Pulsing.@Nullable Effect turn(Verb verb) {
-        for (Action action : options().turn()) {
+        for (Action action : scene.turn()) {
             Verb own = TurnControl.verb(action, node.id());
             if (own == verb) {
                 return own == Verb.KILL ? Pulsing.Effect.STOPS : Pulsing.Effect.STARTS;

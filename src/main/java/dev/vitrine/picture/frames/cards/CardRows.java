@@ -2,7 +2,6 @@ package dev.vitrine.picture.frames.cards;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
@@ -18,6 +17,7 @@ import dev.vitrine.picture.logs.LogDrawing;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.ReplicaWords;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.PartitionHealth;
 import dev.vitrine.picture.scene.RecordContents;
@@ -192,7 +192,7 @@ public final class CardRows {
             replicaShapes.add(ReplicaShape.of(scene, palette, node, partition, extent, hue, on));
         } else {
             double end = label(card, y, partition, role, on);
-            if (scene.isExplored()) {
+            if (scene.has(Feature.LINKS)) {
                 TopicName.add(drawing, subject, card.x() + padding(), y, end, measures.label());
             }
             role(card, y, node, partition, role, on, signs);
@@ -237,7 +237,7 @@ public final class CardRows {
             ReplicaRole role,
             Paint on,
             ReplicaWords signs) {
-        if (!scene.options().isLesson()) {
+        if (!scene.has(Feature.NOTES_AT_SMALL_CELLS)) {
             signs.add(
                     switch (role) {
                         case LEADER -> ReplicaWords.LEADS;
@@ -282,7 +282,8 @@ public final class CardRows {
         StageLogs.Room room = new StageLogs.Room(box, pitch, columns, on);
         LogDrawing drawn = logs.draw(node, partition, log, room, signs);
         // The squares of free play have no space for notes.
-        if (scene.options().isLesson() || drawn.track().window().detail() == Detail.NAMED) {
+        if (scene.has(Feature.NOTES_AT_SMALL_CELLS)
+                || drawn.track().window().detail() == Detail.NAMED) {
             notes.add(
                     partition,
                     drawn,
@@ -313,7 +314,7 @@ public final class CardRows {
                     case GONE -> Colour.DEAD_TEXT;
                 };
         String text =
-                scene.options().explains(Term.PARTITION)
+                scene.has(Feature.PARTITION_NAMES)
                         ? drawing.fit(id, measures.labelWidth(), measures.label())
                         : drawing.fitName(id.topic(), measures.labelWidth(), measures.label());
         return drawing.label(card.x() + measures.padding(), y, text, measures.label(), colour, on);

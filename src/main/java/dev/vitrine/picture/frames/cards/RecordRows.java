@@ -1,7 +1,6 @@
 package dev.vitrine.picture.frames.cards;
 
 import dev.vitrine.engine.event.TopicPartition;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
@@ -13,6 +12,7 @@ import dev.vitrine.picture.logs.LogDrawing;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.ReplicaWords;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
@@ -132,11 +132,11 @@ final class RecordRows {
         RoleWord role = RoleWord.of(scene, node, partition, on).sized(isLarge);
         double room = width - (role.isShown() ? ROLE_GAP + role.width(drawing) : 0);
         String name =
-                scene.options().explains(Term.PARTITION)
+                scene.has(Feature.PARTITION_NAMES)
                         ? drawing.fit(id, room, style)
                         : drawing.fitName(id.topic(), room, style);
         double end = drawing.label(x, y, name, style, colour, on);
-        if (scene.isExplored()) {
+        if (scene.has(Feature.LINKS)) {
             Subject.OfReplica row = new Subject.OfReplica(id.topic(), id.partition(), node.id());
             TopicName.add(drawing, row, x, y, end, style);
         }

@@ -237,8 +237,8 @@ record GroupColumn(
             return CardBadge.pill(
                     "state-client-" + client.name(), say("not in yet"), true, meaning);
         }
-        for (Reference pin : scene.options().references()) {
-            if (pin.sign() == Sign.PIN && pin.subjects().equals(List.of(subject))) {
+        for (Reference pin : scene.pins()) {
+            if (pin.subjects().equals(List.of(subject))) {
                 // Show the pin as a badge, because the chart has no free space near the card.
                 return CardBadge.pill(
                         "word-client-" + client.name(),
@@ -369,7 +369,7 @@ record GroupColumn(
 
     private void newcomer(Box line, LastChange change, Handover handover) {
         MemberPast member = change.member();
-        boolean isWanted = !scene.isFocused() || scene.refersTo(Sign.NEW_MEMBER, subject());
+        boolean isWanted = scene.details().ofNewMember(subject());
         if (member != null && change.joined() && isWanted) {
             boolean reads = !handover.of(member.memberId(), WAIT).isEmpty();
             String words =

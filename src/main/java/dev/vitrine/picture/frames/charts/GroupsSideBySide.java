@@ -5,7 +5,6 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.picture.frames.clients.ClientOutline;
@@ -14,7 +13,6 @@ import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
@@ -29,7 +27,6 @@ import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.TextStyle;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -83,8 +80,7 @@ public final class GroupsSideBySide {
 
     /// Draws the named groups. Skips names that the snapshot does not have.
     public static Drawing of(List<String> names, DrawingInput input, TextMeasure measure) {
-        StageOptions options = new StageOptions(true, EnumSet.allOf(Term.class), List.of());
-        StageScene scene = new StageScene(input.snapshot(), input.nowMs(), options, List.of());
+        StageScene scene = StageScene.ofChart(input.snapshot(), input.nowMs());
         List<String> known =
                 names.stream().filter(name -> input.snapshot().group(name) != null).toList();
         return new GroupsSideBySide(input, scene, RecordContents.NONE, measure).draw(known);
@@ -101,13 +97,6 @@ public final class GroupsSideBySide {
                         .toList());
     }
 
-    /// Whether a step asks for this chart. The chart has no controls except to start consumers, so
-    /// the student's turn must need no others.
-    public static boolean isWanted(StageOptions options) {
-        return options.references().stream().anyMatch(each -> each.sign() == Sign.READERS)
-                && options.turn().stream().allMatch(Action.StartConsumer.class::isInstance);
-    }
-
     /// Draws the groups on the stage and those that the step starts.
     public Drawing draw() {
         Stream<String> started = StageClient.right(scene).stream().map(StageClient::groupName);
@@ -120,8 +109,7 @@ public final class GroupsSideBySide {
     }
 
     private Stream<ConsumerPlan> plans() {
-        StageOptions options = scene.options();
-        return Stream.concat(options.actions().stream(), options.turn().stream())
+        return Stream.concat(scene.actions().stream(), scene.turn().stream())
                 .flatMap(action ->
                         action instanceof Action.StartConsumer(var plan)
                                 ? Stream.of(plan)
@@ -156,7 +144,7 @@ public final class GroupsSideBySide {
         double whole = Math.max(input.height(), bottom + 2);
         List<DrawnElement> elements = drawing.drawing(input.width(), whole).elements();
         Pulsing.draw(drawing, elements, input, scene.pulsingEndMs());
-        Reference lit = scene.options().lit();
+        Reference lit = scene.lit();
         if (lit != null) {
             ReferencedElements.of(lit, elements).drawRings(drawing);
         }
@@ -222,7 +210,7 @@ public final class GroupsSideBySide {
     }
 
     private GroupColumn column(String name) {
-        List<TurnControl> controls = TurnControl.of(scene.options(), scene.snapshot());
+        List<TurnControl> controls = scene.turnControls();
         List<ClientOutline> outlines =
                 ClientOutline.of(scene, controls, false).stream()
                         .filter(outline ->

@@ -5,7 +5,6 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.cluster.workload.ledger.GroupPosition;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.ShownConsumer;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
@@ -15,6 +14,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -98,7 +98,7 @@ record HandoverLanes(
         if (!handover.showsChange()) {
             String plain = say("who reads which partition");
             String generation = NumberFormats.grouped(change.group().generation());
-            return scene.options().explains(Term.GENERATION)
+            return scene.has(Feature.GENERATION_WORDS)
                     ? List.of(
                             say("the plan of generation %s", generation) + ": " + plain,
                             say("the plan of generation %s", generation),

@@ -5,11 +5,8 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.workload.CountingTopology;
 import dev.vitrine.engine.event.Event.Count;
-import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.SignTrait;
-import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.clients.ClientCard;
@@ -18,8 +15,8 @@ import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.Pulsing;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.ReferencedElements;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
+import dev.vitrine.picture.scene.StreamsProgram;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -38,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Draws a Kafka Streams application that counts records, below its topics. A lesson shows this
 /// chart in place of the brokers while its text refers to a sign that needs it.
@@ -76,15 +71,12 @@ public final class StreamsPicture {
     private final DrawingInput input;
     private final StageScene scene;
     private final StreamsTopic topics;
-    private final Program program;
+    private final StreamsProgram program;
     private final @Nullable ClientView client;
     private final Subject subject;
 
-    /// @param repartitions whether the program counts by value, and so needs a repartition topic
-    public record Program(String name, String application, String topic, boolean repartitions) {}
-
     public StreamsPicture(
-            Program program,
+            StreamsProgram program,
             DrawingInput input,
             StageScene scene,
             RecordContents contents,
@@ -103,44 +95,6 @@ public final class StreamsPicture {
         this.subject = new Subject.OfClient(program.name());
     }
 
-    /// The program that a step asks to see: the one that it starts, or else the first that has run.
-    /// The picture has controls only for that program.
-    public static Optional<Program> wanted(StageOptions options, Snapshot snapshot) {
-        if (options.references().stream()
-                .noneMatch(each -> each.has(SignTrait.NEEDS_STREAMS_CHART))) {
-            return Optional.empty();
-        }
-        List<TurnControl> controls = TurnControl.of(options, snapshot);
-        return Stream.concat(started(options), known(snapshot))
-                .findFirst()
-                .filter(each -> controls.stream().allMatch(it -> it.client().equals(each.name())));
-    }
-
-    private static Stream<Program> started(StageOptions options) {
-        return Stream.concat(options.actions().stream(), options.turn().stream())
-                .flatMap(action ->
-                        action instanceof Action.StartConsumer(var plan) && plan.isStreams()
-                                ? Stream.of(
-                                        new Program(
-                                                plan.name(),
-                                                plan.group(),
-                                                plan.topics().getFirst(),
-                                                CountingTopology.topicsOf(plan).size() > 1))
-                                : Stream.empty());
-    }
-
-    private static Stream<Program> known(Snapshot now) {
-        return now.topicUses().stream()
-                .filter(use -> use.inApp() && !use.reads().isEmpty())
-                .filter(use -> now.topic(CountingTopology.changelog(use.group())) != null)
-                .map(use ->
-                        new Program(
-                                use.client(),
-                                use.group(),
-                                use.reads().getFirst(),
-                                now.topic(CountingTopology.repartitionTopic(use.group())) != null));
-    }
-
     public Drawing draw() {
         double whole;
         try (var _ = drawing.as(ShapeKey.of("streams"))) {
@@ -148,7 +102,7 @@ public final class StreamsPicture {
         }
         List<DrawnElement> elements = drawing.drawing(input.width(), whole).elements();
         Pulsing.draw(drawing, elements, input, scene.pulsingEndMs());
-        Reference lit = scene.options().lit();
+        Reference lit = scene.lit();
         if (lit != null) {
             ReferencedElements.of(lit, elements).drawRings(drawing);
         }
@@ -326,7 +280,7 @@ public final class StreamsPicture {
                     drawing.pill(centre, box.y() + 62, state, its, hasCrashed),
                     its);
         }
-        TurnControl.of(scene.options(), scene.snapshot()).stream()
+        scene.turnControls().stream()
                 .findFirst()
                 .ifPresent(
                         control -> button(control, new Box(x, box.y() + PROGRAM - 38, room, 28)));

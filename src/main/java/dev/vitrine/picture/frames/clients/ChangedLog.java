@@ -4,13 +4,13 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.workload.ReceivedRecord;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.ShownConsumer;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Consumed;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.StageClient;
 import dev.vitrine.picture.scene.StageScene;
@@ -56,7 +56,7 @@ record ChangedLog(DrawingBuilder drawing, StageScene scene, StageClient client, 
 
     private List<CardPart> gaveUp(ClientView view) {
         List<CardPart> lines = new ArrayList<>();
-        if (scene.options().explains(Term.AUTO_OFFSET_RESET)) {
+        if (scene.has(Feature.RESET_SETTING)) {
             String reset = new ShownConsumer(view.settings()).reset();
             lines.addAll(wrappedLines(ShownConsumer.RESET + "=" + reset, Colour.TEXT));
         }

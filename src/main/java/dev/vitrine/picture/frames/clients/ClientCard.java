@@ -13,10 +13,11 @@ import dev.vitrine.picture.frames.parts.ClientIcon;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.parts.Tooltips;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.PartState;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
 ///   downwards for them
 public record ClientCard(
         StageClient client,
-        StageOptions options,
+        StageScene scene,
         ClientDetail detail,
         double width,
         @Nullable ClientState state,
@@ -101,7 +102,7 @@ public record ClientCard(
     }
 
     private String name() {
-        return options.nameOf(client.name());
+        return scene.nameOf(client.name());
     }
 
     boolean isRow() {
@@ -111,7 +112,7 @@ public record ClientCard(
     /// Whether the client is no longer a member of its group, and so stands outside the group's
     /// frame. Always false while the internals are shown.
     boolean isOut() {
-        return !options.showsInternals() && state != null && client.member() == null;
+        return !scene.has(Feature.ALL_CLIENTS) && state != null && client.member() == null;
     }
 
     @Override
@@ -127,7 +128,7 @@ public record ClientCard(
         Subject subject = new Subject.OfClient(client.name());
         Colour colour = ClientColours.colour(client);
         drawing.add(
-                element(client, options, plainTip(), box)
+                element(client, scene, plainTip(), box)
                         .with(SignMeaning.ofThing(colour, List.of(subject))));
         double padding = isRow() ? ROW_PADDING : PADDING;
         double top = box.y() + spacing(detail);
@@ -214,7 +215,7 @@ public record ClientCard(
         double taken = badges.stream().mapToDouble(badge -> badge.pitch(drawing)).sum();
         boolean hasRoom =
                 detail == ClientDetail.FULL
-                        && !options.showsInternals()
+                        && !scene.has(Feature.CLIENT_DETAILS)
                         && drawing.width(name(), TextStyle.HEADING) + taken <= width;
         return hasRoom ? TextStyle.HEADING : TextStyle.TITLE;
     }
@@ -226,11 +227,11 @@ public record ClientCard(
     /// The element of a client's card. While the internals are shown, a click on a group member
     /// selects the member, which is more exact than its client id.
     public static DrawnElement element(
-            StageClient client, StageOptions options, String plainTip, Box box) {
+            StageClient client, StageScene scene, String plainTip, Box box) {
         GroupView group = client.group();
         MemberView member = client.member();
         ClientView view = client.view();
-        if (options.showsInternals() && group != null && member != null) {
+        if (scene.has(Feature.CLIENT_DETAILS) && group != null && member != null) {
             return new DrawnElement(
                     "member-" + member.memberId(),
                     DrawnElement.Role.MEMBER,
@@ -246,7 +247,7 @@ public record ClientCard(
                 DrawnElement.Role.CLIENT,
                 client.name(),
                 client.isHere() ? "HERE" : "GONE",
-                options.showsInternals() && view != null ? Tooltips.of(view) : plainTip,
+                scene.has(Feature.CLIENT_DETAILS) && view != null ? Tooltips.of(view) : plainTip,
                 box,
                 new Subject.OfClient(client.name()));
     }

@@ -2,7 +2,6 @@ package dev.vitrine.picture.frames.clients;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Subject;
@@ -11,13 +10,12 @@ import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.parts.StageButton;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
-import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -64,7 +62,7 @@ public final class ClientColumns {
 
     private final DrawingBuilder drawing;
     private final StageScene scene;
-    private final StageOptions options;
+
     private final Highlight highlight;
     private final List<Subject> pointedOut;
     private final ClientSummary summary;
@@ -90,26 +88,19 @@ public final class ClientColumns {
             RecordContents contents) {
         this.drawing = drawing;
         this.scene = scene;
-        this.options = scene.options();
         this.highlight = highlight;
         this.pointedOut = pointedOut;
-        this.summary =
-                new ClientSummary(
-                        drawing,
-                        scene,
-                        received,
-                        contents,
-                        TurnControl.of(options, scene.snapshot()));
+        this.summary = new ClientSummary(drawing, scene, received, contents, scene.turnControls());
     }
 
     /// @return the bounds of the cards
     public ClientPlaces draw(Box producers, Box consumers) {
-        drawProducers(producers, options.showsInternals(), List.of());
+        drawProducers(producers, scene.has(Feature.ALL_CLIENTS), List.of());
         if (scene.isNarrow()) {
             drawBand(consumers, false);
         } else {
             Box right = column(consumers);
-            draw(right, consumers(right), false, options.showsInternals());
+            draw(right, consumers(right), false, scene.has(Feature.ALL_CLIENTS));
         }
         return places;
     }
@@ -134,7 +125,7 @@ public final class ClientColumns {
                         produces
                                 ? producers(
                                         clients,
-                                        options.showsInternals()
+                                        scene.has(Feature.COMPACT_CLIENTS)
                                                 ? ClientDetail.SHORT
                                                 : ClientDetail.FULL,
                                         0,
@@ -273,7 +264,7 @@ public final class ClientColumns {
     }
 
     private Box column(Box whole) {
-        double height = whole.height() - (options.showsInternals() ? NOTE_SPACING : 0);
+        double height = whole.height() - (scene.has(Feature.COMPACT_CLIENTS) ? NOTE_SPACING : 0);
         return new Box(whole.x(), whole.y(), whole.width(), height);
     }
 
@@ -292,7 +283,7 @@ public final class ClientColumns {
         List<ColumnItem> items = producers(clients, ClientDetail.SHORT, 0, width);
         List<ColumnItem> subjects =
                 items.stream().filter(item -> rank(item) == Rank.IS_THE_SUBJECT).toList();
-        return needed(subjects) <= column.height() || options.showsInternals()
+        return needed(subjects) <= column.height() || scene.has(Feature.COMPACT_CLIENTS)
                 ? items
                 : producers(clients, ClientDetail.LOW, 0, width);
     }
@@ -313,9 +304,10 @@ public final class ClientColumns {
     /// running ones lose details.
     private List<ColumnItem> consumers(Box column) {
         List<StageClient> clients = StageClient.right(scene);
-        List<ClientDetail> details = ClientDetail.allowedBy(options);
+        List<ClientDetail> details = ClientDetail.allowedBy(scene);
         boolean omitsEnded =
-                options.showsInternals() && clients.stream().anyMatch(StageClient::isHere);
+                scene.has(Feature.COMPACT_CLIENTS)
+                        && clients.stream().anyMatch(StageClient::isHere);
         long needingRoom = clients.stream().filter(each -> !omitsEnded || each.isHere()).count();
         for (ClientDetail detail : details.subList(0, details.size() - 1)) {
             if (needingRoom * ClientCard.heightMin(detail) > column.height()) {
@@ -348,7 +340,7 @@ public final class ClientColumns {
             List<StageClient> clients, ClientDetail detail, double width) {
         List<ColumnItem> items = new ArrayList<>();
         Map<String, List<StageClient>> groups = new LinkedHashMap<>();
-        if (options.showsInternals()) {
+        if (scene.has(Feature.ALL_CLIENTS)) {
             GroupView.runningFirst(scene.groups())
                     .forEach(group -> groups.put(group.name(), new ArrayList<>()));
         }
@@ -373,10 +365,10 @@ public final class ClientColumns {
     /// Whether a client is drawn in its group's frame. While the internals are shown, a frame needs
     /// a group that a coordinator knows, and a frame that only counts takes only members.
     private boolean isInFrame(StageClient client, ClientDetail detail) {
-        if (options.showsInternals()) {
+        if (scene.has(Feature.ALL_CLIENTS)) {
             return detail.countsMembers() ? client.member() != null : client.group() != null;
         }
-        return options.explains(Term.CONSUMER_GROUP) && !client.groupName().isEmpty();
+        return scene.has(Feature.GROUP_FRAMES) && !client.groupName().isEmpty();
     }
 
     private GroupFrame frame(
@@ -411,7 +403,7 @@ public final class ClientColumns {
     /// column.
     private void addOutlines(List<ColumnItem> items, boolean produces) {
         items.addAll(ClientOutline.of(scene, summary.controls(), produces));
-        if (items.isEmpty() && options.showsInternals()) {
+        if (items.isEmpty() && scene.has(Feature.ALL_CLIENTS)) {
             items.add(ColumnItem.Empty.of(scene, produces));
         }
     }
@@ -516,11 +508,11 @@ public final class ClientColumns {
             double x,
             double y) {
         String more = "+ " + say("%s more", NumberFormats.grouped(count));
-        Colour colour = scene.isExplored() ? Colour.ACCENT : Colour.MUTED;
+        Colour colour = scene.has(Feature.CONTROLS) ? Colour.ACCENT : Colour.MUTED;
         Shape.Label label =
                 drawing.line(x, y, more, TextStyle.SMALL, Paint.of(colour), Paint.of(Colour.STAGE));
         drawing.add(ShapeKey.of(id), label);
-        if (scene.isExplored()) {
+        if (scene.has(Feature.CONTROLS)) {
             Box box = new Box(x, y - 8, label.box().width(), 16);
             String tip = say("Choose one of those that have no room");
             drawing.add(
@@ -585,7 +577,7 @@ public final class ClientColumns {
         boolean uses =
                 clients.stream().flatMap(each -> each.topics().stream()).anyMatch(this::isSubject);
         boolean hasMember =
-                options.showsInternals()
+                scene.has(Feature.ALL_CLIENTS)
                         && clients.stream().anyMatch(each -> each.member() != null);
         if (hasMember || clients.stream().anyMatch(StageClient::isHere)) {
             return uses ? Rank.RUNS_AND_USES_THE_SUBJECT : Rank.RUNS;

@@ -44,8 +44,8 @@ public record ClientOutline(
     /// The outlines of one column, in the order of the actions.
     public static List<ClientOutline> of(
             StageScene scene, List<TurnControl> controls, boolean produces) {
-        List<Action> actions = new ArrayList<>(scene.options().actions());
-        actions.addAll(scene.options().turn());
+        List<Action> actions = new ArrayList<>(scene.actions());
+        actions.addAll(scene.turn());
         Map<String, String> groups = new LinkedHashMap<>();
         for (Action action : actions) {
             if (produces && action instanceof Action.StartProducer(var plan)) {

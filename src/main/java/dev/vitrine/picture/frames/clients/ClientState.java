@@ -7,7 +7,6 @@ import dev.vitrine.cluster.workload.ConsumerPlan.Commit;
 import dev.vitrine.cluster.workload.ledger.GroupPosition;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.ShownConsumer;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
@@ -18,11 +17,11 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.scene.ClientTraffic;
 import dev.vitrine.picture.scene.ErrorLook;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.PartState;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -88,7 +87,7 @@ public enum ClientState {
         }
         Membership membership = new Membership(client);
         if (!view.isHere() || view.run().wasToldToStop()) {
-            return ended(view, membership, scene.options());
+            return ended(view, membership, scene);
         }
         if (membership.isThrownOut()) {
             return THROWN_OUT;
@@ -99,7 +98,7 @@ public enum ClientState {
         // In a lesson, the producer's card says its state in a sentence, unless a text refers to
         // the pill.
         if (client.kind() == StageClient.Kind.PRODUCER
-                && (!scene.options().isLesson()
+                && (scene.has(Feature.PRODUCER_STATES)
                         || scene.refersTo(Sign.STATE, new Subject.OfClient(view.name())))) {
             return ofProducer(view, scene.traffic());
         }
@@ -109,7 +108,7 @@ public enum ClientState {
                 || client.member() == null
                 || group.isShared()
                 || !group.hasConsumers()
-                || scene.options().showsInternals()) {
+                || !scene.has(Feature.CLIENT_NOTES)) {
             return null;
         }
         if (membership.owned().isEmpty()) {
@@ -140,10 +139,10 @@ public enum ClientState {
         return view.delivery().isPaused() ? PAUSED : null;
     }
 
-    private static ClientState ended(ClientView view, Membership membership, StageOptions options) {
+    private static ClientState ended(ClientView view, Membership membership, StageScene scene) {
         if (!view.exception().isEmpty()) {
             boolean isFenced = view.exception().equals("ProducerFencedException");
-            return isFenced && options.explains(Term.FENCED_PRODUCER) ? FENCED : FAILED;
+            return isFenced && scene.has(Feature.PRODUCER_EPOCHS) ? FENCED : FAILED;
         }
         if (view.run().hasCrashed()) {
             return CRASHED;
@@ -154,7 +153,7 @@ public enum ClientState {
         if (view.produces() || !view.run().wasToldToStop()) {
             return CLOSED;
         }
-        if (view.group().isEmpty() || !options.explains(Term.CONSUMER_GROUP)) {
+        if (view.group().isEmpty() || !scene.has(Feature.GROUP_FRAMES)) {
             return CLOSED;
         }
         boolean keepsPlace =

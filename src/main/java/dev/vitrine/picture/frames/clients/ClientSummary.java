@@ -19,11 +19,11 @@ import dev.vitrine.picture.frames.parts.Handle;
 import dev.vitrine.picture.frames.parts.RightsWords;
 import dev.vitrine.picture.scene.BatchSigns;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Pipeline;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Colour;
@@ -85,7 +85,7 @@ public record ClientSummary(
                 .forEach(card.extras::add);
         return new ClientCard(
                 client,
-                scene.options(),
+                scene,
                 detail,
                 cardWidth,
                 state,
@@ -124,8 +124,8 @@ public record ClientSummary(
     private void addHead(Content card) {
         StageClient client = card.client;
         ClientView view = client.view();
-        boolean showsInternals = scene.options().showsInternals();
-        if (view != null && showsInternals && hasSettingsLine(client, card.detail)) {
+        boolean hasDetails = scene.has(Feature.CLIENT_DETAILS);
+        if (view != null && hasDetails && hasSettingsLine(client, card.detail)) {
             boolean isAtRest =
                     view.inApp() && view.isHere() && !scene.details().ofClient(view.name());
             List<String> texts =
@@ -145,7 +145,7 @@ public record ClientSummary(
                             .parts(card.detail));
         }
         card.parts.addAll(new RightsWords(drawing, scene).onCard(client, card.detail, card.width));
-        if (!showsInternals && (card.hasRoom() || scene.refersTo(Sign.NAME_TAG, card.subject()))) {
+        if (!hasDetails && (card.hasRoom() || scene.refersTo(Sign.NAME_TAG, card.subject()))) {
             List<CardPart> tag = new NameTag(drawing, scene, client, card.width).parts();
             card.parts.addAll(tag);
             card.parts.add(new CardPart.Space(tag.isEmpty() ? 0 : TAG_SPACING));
@@ -157,7 +157,7 @@ public record ClientSummary(
         StageClient client = card.client;
         List<String> asides = consumer.asides(card.detail);
         card.parts.addAll(consumer.parts(drawing, card.detail, card.width));
-        if (client.isShared() && client.member() != null && scene.options().showsInternals()) {
+        if (client.isShared() && client.member() != null && scene.has(Feature.CLIENT_DETAILS)) {
             List<String> held = new HeldRecords(scene, contents, client).texts();
             if (card.detail == ClientDetail.ROW) {
                 asides = held;
@@ -214,7 +214,7 @@ public record ClientSummary(
         if (!handles.isEmpty() && card.detail == ClientDetail.FULL) {
             card.extras.add(new Handle.Row(handles));
         }
-        if (!scene.options().showsInternals()) {
+        if (scene.has(Feature.CLIENT_NOTES)) {
             addProducerNotes(card, producer, view, showsBatch);
         }
     }
@@ -282,9 +282,8 @@ public record ClientSummary(
     private List<CardPart> aboutTransactionsAndWriting(
             StageClient client, ClientDetail detail, double width) {
         ClientView view = client.view();
-        StageOptions options = scene.options();
         List<CardPart> parts = new ArrayList<>();
-        if (view == null || options.showsInternals()) {
+        if (view == null || !scene.has(Feature.CLIENT_NOTES)) {
             return parts;
         }
         Colour colour = ClientColours.colour(client);
@@ -297,7 +296,7 @@ public record ClientSummary(
                 || scene.refersTo(Sign.ISOLATION, new Subject.OfClient(view.name()))) {
             parts.addAll(new TransactionWords(drawing, scene, view, width).ofConsumer(colour));
         }
-        if (options.isLesson() || hasRoom) {
+        if (scene.has(Feature.STEADY_ROOM) || hasRoom) {
             own.forEach(each -> parts.addAll(written(each.writer(), colour, width)));
         }
         return parts;
@@ -338,7 +337,7 @@ public record ClientSummary(
         QuotaNotes.badge(scene.snapshot(), client).ifPresent(badges::add);
         boolean hasPill = !badges.isEmpty();
         new HeldRecords(scene, contents, client).note().map(CardBadge::of).ifPresent(badges::add);
-        if (!scene.options().showsInternals()) {
+        if (!scene.has(Feature.CLIENT_DETAILS)) {
             return badges;
         }
         StaleBadge stale = StaleBadge.of(scene, client.name());

@@ -4,6 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.parts.StageButton;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -80,7 +81,7 @@ public sealed interface ColumnItem
             String words = say(produces ? "no producer yet" : "no consumer yet");
             StageButton add =
                     produces ? new StageButton.AddProducer() : new StageButton.AddConsumer();
-            return new Empty(words, scene.isExplored() ? add : null);
+            return new Empty(words, scene.has(Feature.CONTROLS) ? add : null);
         }
 
         @Override

@@ -10,7 +10,6 @@ import dev.vitrine.cluster.workload.ledger.GroupPosition;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.OutsideClient;
 import dev.vitrine.model.projection.snapshot.ShownConsumer;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
@@ -24,11 +23,11 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.logs.RecordText;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -65,7 +64,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
             // At a high rate the numbers change their width in every frame, so a line break would
             // jump.
             parts.addAll(
-                    scene.options().showsInternals()
+                    scene.has(Feature.COMPACT_CLIENTS)
                             ? List.of(
                                     CardPart.Line.firstThatFits(drawing, read, Colour.MUTED, width))
                             : CardPart.Line.wrapped(
@@ -84,12 +83,12 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
     /// membership.
     List<CardPart> notes(DrawingBuilder drawing, ClientDetail detail, double width) {
         ClientView view = consumer.view();
-        if (view == null || scene.options().showsInternals()) {
+        if (view == null || !scene.has(Feature.CLIENT_NOTES)) {
             return List.of();
         }
         NoteOnCard note = new NoteOnCard(drawing, scene, view, width);
         List<CardPart> notes = new ArrayList<>(new StartNote(note, consumer).parts(detail));
-        boolean hasRoom = detail == ClientDetail.FULL && !scene.isFocused();
+        boolean hasRoom = detail == ClientDetail.FULL && scene.has(Feature.UNNAMED_SIGNS);
         notes.addAll(new FailureNote(note, consumer).parts(hasRoom));
         notes.addAll(new ReturnNote(note, consumer).parts());
         return notes;
@@ -107,9 +106,8 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
 
     /// Whether the consumer lost its membership while it ran, and has joined again.
     private boolean isBack() {
-        StageOptions options = scene.options();
-        return !options.showsInternals()
-                && options.explains(Term.HEARTBEAT)
+        return scene.has(Feature.CLIENT_NOTES)
+                && scene.has(Feature.HEARTBEAT_WORDS)
                 && consumer.isHere()
                 && consumer.member() != null
                 && new Membership(consumer).hasLeft();
@@ -139,21 +137,21 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
     /// The consumer's partitions, or the reason why it has none. A member that has stopped keeps
     /// them until it has left.
     private List<CardPart> assignment(DrawingBuilder drawing, double width) {
-        StageOptions options = scene.options();
         GroupView group = consumer.group();
         if (group == null || !group.hasConsumers()) {
             return List.of();
         }
         Membership membership = new Membership(consumer);
-        boolean hasNames = options.explains(Term.PARTITION);
+        boolean hasNames = scene.has(Feature.PARTITION_NAMES);
         if (consumer.member() == null) {
             // A former member's partitions matter only while the group has other members.
-            boolean tells = hasNames && !options.showsInternals() && !group.members().isEmpty();
+            boolean tells =
+                    hasNames && scene.has(Feature.CLIENT_NOTES) && !group.members().isEmpty();
             List<TopicPartition> had = tells ? membership.lastOwned() : List.of();
             return had.isEmpty() ? List.of() : named(drawing, english("had %s"), had, width);
         }
         List<TopicPartition> shown =
-                options.showsInternals() || !consumer.isHere()
+                scene.has(Feature.COORDINATORS_VIEW) || !consumer.isHere()
                         ? membership.assigned()
                         : membership.owned();
         if (shown.isEmpty()) {
@@ -174,8 +172,8 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         }
         // In lessons a chip means that the member owns the partition.
         if (hasNames
-                && !(group.isShared() && options.isLesson())
-                && (!scene.isFocused()
+                && !(group.isShared() && scene.has(Feature.KINDS_OF_GROUPS))
+                && (scene.has(Feature.UNNAMED_SIGNS)
                         || scene.partitions().size() > 1
                         || group.members().size() > 1)) {
             parts.addAll(CardPart.Partitions.wrapped(drawing, scene, group, shown, width));
@@ -335,7 +333,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
         }
         Consumed consumed = consumed();
         long read = consumed == null ? 0 : consumed.consumed() - consumed.duplicates();
-        if (scene.options().isLesson()) {
+        if (scene.has(Feature.COUNTS_OF_WORK)) {
             return hasReadInLesson(view, read);
         }
         // Repeated reads count here too, as in the inspector.
@@ -350,7 +348,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
 
     private List<String> count(long records) {
         String sentence = say("has read %s", grouped(records));
-        return scene.options().showsInternals()
+        return scene.has(Feature.COMPACT_CLIENTS)
                 ? List.of(sentence, grouped(records))
                 : List.of(sentence);
     }
@@ -400,8 +398,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
     /// Whether the card counts processed records instead of fetched ones. It does where a lesson is
     /// about the time between fetching and processing.
     private boolean isAboutWork(ClientView view) {
-        StageOptions options = scene.options();
-        return options.isLesson()
+        return scene.has(Feature.COUNTS_OF_WORK)
                 && new ShownConsumer(view.settings()).takesTime()
                 && (scene.refersTo(Sign.COMMIT_RULE, new Subject.OfClient(view.name()))
                         || Commit.BEFORE_PROCESSING

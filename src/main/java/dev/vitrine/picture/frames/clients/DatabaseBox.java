@@ -4,11 +4,11 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.StageClient;
 import dev.vitrine.picture.scene.StageScene;
@@ -64,7 +64,7 @@ record DatabaseBox(StageClient client, List<CardPart> parts) implements ColumnIt
                         List.of(CardPart.Line.of(say("Database"), TextStyle.NAME, Colour.TEXT)));
         for (Event.TableChanged table : tables) {
             String head =
-                    table.uniqueKey() && scene.options().explains(Term.KEY)
+                    table.uniqueKey() && scene.has(Feature.KEY_WORDS)
                             ? say("table %s, unique key", table.table())
                             : say("table %s", table.table());
             if (table.outbox()) {

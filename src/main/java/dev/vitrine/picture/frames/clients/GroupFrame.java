@@ -5,6 +5,7 @@ import dev.vitrine.picture.frames.parts.CardBadge;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.StageClient;
 import dev.vitrine.picture.shapes.Box;
@@ -219,7 +220,7 @@ record GroupFrame(
                     box, RADIUS, ground(), Paint.of(Colour.WARNING), 2, Shape.Dash.SOLID);
         }
         Paint edge =
-                selected && !head.options().isLesson()
+                selected && head.scene().has(Feature.SELECTION)
                         ? Paint.of(Colour.ACCENT)
                         : Paint.mix(head.colour(), 0.6, Colour.STAGE);
         return new Shape.Plate(box, RADIUS, null, edge, selected ? 2 : 1, Shape.Dash.SOLID);

@@ -5,7 +5,6 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.GroupState;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
@@ -15,8 +14,8 @@ import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.frames.parts.RightsWords;
 import dev.vitrine.picture.frames.parts.Tooltips;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Membership;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -43,16 +42,13 @@ import java.util.stream.Stream;
 /// @param group null while no coordinator knows the group
 /// @param colour the group's colour
 public record GroupHead(String name, @Nullable GroupView group, Colour colour, StageScene scene) {
-    StageOptions options() {
-        return scene.options();
-    }
 
     /// Whether the whole frame shows a rebalance.
     boolean showsRebalance() {
         return group != null
                 && group.state().isRebalancing()
-                && options().explains(Term.REBALANCE)
-                && !options().showsInternals();
+                && scene.has(Feature.REBALANCE_STATE)
+                && !scene.has(Feature.GROUP_DETAILS);
     }
 
     /// The badge with the group's state. Without the internals, only a rebalance or a missing
@@ -62,7 +58,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
         if (missing.isPresent()) {
             return List.of(CardBadge.of(missing.get()));
         }
-        if (group == null || !options().explains(Term.REBALANCE)) {
+        if (group == null || !scene.has(Feature.REBALANCE_STATE)) {
             return List.of();
         }
         if (showsRebalance()) {
@@ -74,7 +70,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
         }
         String word = state.toString().toUpperCase(Locale.ROOT);
         Colour colour = state == GroupState.STABLE ? Colour.GOOD_TEXT : Colour.MUTED;
-        return options().showsInternals() && !word.isEmpty()
+        return scene.has(Feature.GROUP_DETAILS) && !word.isEmpty()
                 ? badge(word, colour, colour)
                 : List.of();
     }
@@ -87,7 +83,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
     /// The lines below the group's name. With the internals, their number does not depend on the
     /// group's state. If members are only counted, the last line has the count.
     List<CardPart> lines(DrawingBuilder drawing, ClientDetail detail, double width) {
-        if (group == null || !options().showsInternals()) {
+        if (group == null || !scene.has(Feature.GROUP_DETAILS)) {
             boolean hasLine = scene.shows(Sign.GENERATION) || scene.shows(Sign.LAG);
             List<CardPart> lines = new ArrayList<>();
             if (group != null && isReferenced(Sign.GENERATION) && scene.allows(Sign.GENERATION)) {
@@ -116,7 +112,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
     /// The lines that come and go. They stand below the cards, so that the cards do not move.
     List<CardPart> foot(DrawingBuilder drawing, double width) {
         List<CardPart> lines = new ArrayList<>();
-        if (group == null || !options().showsInternals()) {
+        if (group == null || !scene.has(Feature.GROUP_DETAILS)) {
             rule().flatMap(GroupRule::protocol).map(GroupHead::pill).ifPresent(lines::add);
             lines.addAll(nobodyReads(drawing, width));
             lines.addAll(new RightsWords(drawing, scene).ofGroup(name, width));
@@ -157,7 +153,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
 
     /// A pill that says that nobody reads, and below it the partitions that have no owner.
     private List<CardPart> nobodyReads(DrawingBuilder drawing, double width) {
-        if (group == null || !options().explains(Term.PARTITION)) {
+        if (group == null || !scene.has(Feature.PARTITION_NAMES)) {
             return List.of();
         }
         List<TopicPartition> ids = Membership.unowned(group);
@@ -187,7 +183,8 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
     }
 
     private boolean isBesideShareGroup() {
-        return options().isLesson() && scene.groups().stream().anyMatch(GroupView::isShared);
+        return scene.has(Feature.KINDS_OF_GROUPS)
+                && scene.groups().stream().anyMatch(GroupView::isShared);
     }
 
     public DrawnElement element(Box frame) {
@@ -204,7 +201,7 @@ public record GroupHead(String name, @Nullable GroupView group, Colour colour, S
     }
 
     String tip() {
-        return group != null && options().showsInternals()
+        return group != null && scene.has(Feature.GROUP_DETAILS)
                 ? Tooltips.of(group)
                 : (title() + "\n" + generationAndLag()).strip();
     }

@@ -13,6 +13,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
 import dev.vitrine.picture.scene.StageScene;
@@ -30,7 +31,7 @@ public record HeldRecords(StageScene scene, RecordContents contents, StageClient
 
     public Optional<Note> note() {
         List<SharedPartition> held = held();
-        if (held.isEmpty() || scene.options().showsInternals()) {
+        if (held.isEmpty() || !scene.has(Feature.CLIENT_NOTES)) {
             return Optional.empty();
         }
         TopicPartition id = held.getFirst().id();

@@ -3,16 +3,15 @@ package dev.vitrine.picture.frames.clients;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.ClientRun;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -32,16 +31,15 @@ record NameTag(DrawingBuilder drawing, StageScene scene, StageClient client, dou
     /// The tag, if the client has one.
     List<CardPart> parts() {
         ClientView view = client.view();
-        StageOptions options = scene.options();
         if (view == null) {
             return List.of();
         }
         String id = transactionalId(view);
-        if (!id.isEmpty() && options.explains(Term.TRANSACTION)) {
+        if (!id.isEmpty() && scene.has(Feature.TRANSACTION_WORDS)) {
             return ofProducer(view, id);
         }
         String instance = new Membership(client).instanceId();
-        return instance.isEmpty() || !options.explains(Term.STATIC_MEMBER)
+        return instance.isEmpty() || !scene.has(Feature.INSTANCE_IDS)
                 ? List.of()
                 : ofStaticMember(instance);
     }
@@ -71,7 +69,7 @@ record NameTag(DrawingBuilder drawing, StageScene scene, StageClient client, dou
                         .toList();
         int epoch = view.run().producerEpoch();
         if (epoch != ClientRun.UNKNOWN
-                && (epochs.size() > 1 || scene.options().explains(Term.FENCED_PRODUCER))) {
+                && (epochs.size() > 1 || scene.has(Feature.PRODUCER_EPOCHS))) {
             String words = say("producer epoch %s", epoch);
             lines.addAll(
                     CardPart.Line.wrapped(

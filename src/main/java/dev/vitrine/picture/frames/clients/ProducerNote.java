@@ -6,16 +6,15 @@ import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.ClientMetadata;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.PartitionPicks;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -58,13 +57,12 @@ record ProducerNote(
     /// @param hasRoom whether the card has space for more than a warning
     List<CardPart> parts(boolean hasRoom) {
         TopicView topic = scene.snapshot().topic(producer.topic());
-        StageOptions options = scene.options();
         if (topic == null || !producer.isHere()) {
             return List.of();
         }
         boolean hasOne = topic.partitions().size() == 1;
         ClientMetadata metadata = scene.snapshot().metadataOf(producer.name());
-        if (metadata != null && options.explains(Term.METADATA) && scene.brokers().size() > 1) {
+        if (metadata != null && scene.has(Feature.METADATA_WORDS) && scene.brokers().size() > 1) {
             for (ClientMetadata.Leader leader : metadata.leaders()) {
                 boolean isOutdated =
                         metadata.stale().stream().anyMatch(each -> leader.id().equals(each.id()));
@@ -77,7 +75,10 @@ record ProducerNote(
                 }
             }
         }
-        return hasRoom && !hasOne && options.explains(Term.KEY) && options.explains(Term.PARTITION)
+        return hasRoom
+                        && !hasOne
+                        && scene.has(Feature.KEY_WORDS)
+                        && scene.has(Feature.PARTITION_NAMES)
                 ? partitions()
                 : List.of();
     }
@@ -174,10 +175,9 @@ record ProducerNote(
 
     /// Whether the open question is about a record with one of these keys, and not about the note.
     private boolean isAsked(Set<String> keys) {
-        StageOptions options = scene.options();
-        return options.answers().isOpen()
+        return scene.answers().isOpen()
                 && !scene.refersTo(Sign.NOTE, new Subject.OfClient(producer.name()))
-                && options.actions().stream()
+                && scene.actions().stream()
                         .anyMatch(each ->
                                 each instanceof Action.Send send
                                         && send.producer().equals(producer.name())

@@ -7,7 +7,6 @@ import dev.vitrine.cluster.workload.BatchSettings;
 import dev.vitrine.engine.config.QuotaKey;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.SignTrait;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Delivery;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Produced;
@@ -16,9 +15,9 @@ import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.scene.BatchSigns;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.Durations;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.RecordNoun;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -43,10 +42,9 @@ record ProducerSummary(
 
     /// @param showsBatch whether a note shows the records that linger
     List<CardPart> parts(ClientDetail detail, boolean showsBatch) {
-        StageOptions options = scene.options();
         Produced results = Objects.requireNonNullElse(producer.produced(), Produced.NOTHING);
         List<CardPart> parts = new ArrayList<>();
-        if (!options.showsInternals()) {
+        if (scene.has(Feature.CLIENT_NOTES)) {
             if (producer.isHere()
                     && producer.inApp()
                     && detail == ClientDetail.FULL
@@ -54,7 +52,7 @@ record ProducerSummary(
                 parts.addAll(
                         comparesIdempotence()
                                 ? lines(numbering(), TextStyle.STRONG, Colour.TEXT)
-                                : behaviourLabel(options)
+                                : behaviourLabel()
                                         .map(words -> lines(words, TextStyle.BODY, Colour.MUTED))
                                         .orElse(List.of()));
             }
@@ -75,7 +73,7 @@ record ProducerSummary(
             return List.of();
         }
         List<String> texts = new BatchSettings(producer.settings()).texts();
-        if (scene.options().showsInternals()) {
+        if (scene.has(Feature.CLIENT_DETAILS)) {
             return texts.stream()
                     .<CardPart>map(each -> CardPart.Line.of(each, TextStyle.SMALL, Colour.MUTED))
                     .toList();
@@ -104,8 +102,9 @@ record ProducerSummary(
                 scene.snapshot().clients().stream()
                         .filter(each -> each.settings().containsKey("acks"))
                         .toList();
-        return scene.options().explains(Term.IDEMPOTENCE)
-                && (!scene.isFocused() || scene.chapterRefersTo(SignTrait.BRINGS_IDEMPOTENCE))
+        return scene.has(Feature.IDEMPOTENCE_WORDS)
+                && (scene.has(Feature.UNNAMED_SIGNS)
+                        || scene.chapterRefersTo(SignTrait.BRINGS_IDEMPOTENCE))
                 && producer.inApp()
                 && all.stream().allMatch(each -> "all".equals(each.settings().get("acks")))
                 && all.stream().map(ProducerSummary::isIdempotent).distinct().count() > 1;
@@ -125,7 +124,7 @@ record ProducerSummary(
     /// in a transaction.
     private boolean hasNameTag() {
         return producer.settings().containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG)
-                && scene.options().explains(Term.TRANSACTION);
+                && scene.has(Feature.TRANSACTION_WORDS);
     }
 
     private List<CardPart> resultLines(Produced results, boolean showsBatch) {
@@ -145,11 +144,11 @@ record ProducerSummary(
         parts.addAll(lines(known, TextStyle.BODY, producer.isHere() ? Colour.TEXT : Colour.MUTED));
         // By default a record lingers for a few milliseconds, so this line would only flicker.
         boolean isOfNote =
-                scene.options().explains(Term.BATCH)
+                scene.has(Feature.BATCH_WORDS)
                         || producer.settings().containsKey(BatchSettings.LINGER);
         if (lingering > 0 && !showsBatch && isOfNote) {
             String words =
-                    scene.options().explains(Term.BATCH)
+                    scene.has(Feature.BATCH_WORDS)
                             ? say("%s still in its batch", grouped(lingering))
                             : say("%s about to leave", grouped(lingering));
             parts.addAll(lines(words, TextStyle.STRONG, Colour.TEXT));
@@ -230,14 +229,14 @@ record ProducerSummary(
 
     /// The line on the producer's acks, if the chapter is about acks or not all producers have
     /// `acks=all`. Otherwise the line on its rate.
-    private Optional<String> behaviourLabel(StageOptions options) {
+    private Optional<String> behaviourLabel() {
         String acks = producer.settings().getOrDefault("acks", "");
         boolean isUsual =
                 scene.left().stream().allMatch(each -> "all".equals(each.settings().get("acks")));
-        if (options.explains(Term.ACKS)
+        if (scene.has(Feature.ACKS_SETTING)
                 && !acks.isEmpty()
                 && (!isUsual
-                        || ((!scene.isFocused() || scene.chapterNeeds().isAboutAcks())
+                        || ((scene.has(Feature.UNNAMED_SIGNS) || scene.chapterNeeds().isAboutAcks())
                                 && !new BatchSigns(scene).isLessonAboutBatches()))) {
             return Optional.of(
                     say(
@@ -245,14 +244,14 @@ record ProducerSummary(
                                 case "0" -> "waits for no answer (acks=0)";
                                 case "1" -> "waits for the leader only (acks=1)";
                                 default ->
-                                        options.explains(Term.ISR)
+                                        scene.has(Feature.ISR_WORDS)
                                                 ? "waits for every in-sync copy (acks=all)"
                                                 : "waits for every copy (acks=all)";
                             }));
         }
         String number = rateNumber();
         if (number.isEmpty()) {
-            return scene.isFocused()
+            return !scene.has(Feature.UNNAMED_SIGNS)
                     ? Optional.empty()
                     : Optional.of(say("sends %s", RecordNoun.of(producer.topic(), 2)));
         }

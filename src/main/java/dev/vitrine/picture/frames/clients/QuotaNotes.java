@@ -7,7 +7,6 @@ import dev.vitrine.engine.config.QuotaKey;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.QuotaEntity;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Throttling;
@@ -15,6 +14,7 @@ import dev.vitrine.picture.frames.parts.CardBadge;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageClient;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -69,10 +69,7 @@ public record QuotaNotes(NoteOnCard note, StageClient client) {
                     ? note.of(
                             Sign.QUOTA,
                             colour,
-                            say(
-                                    note.scene().options().explains(Term.QUOTA)
-                                            ? "no quota"
-                                            : "no limit"))
+                            say(note.scene().has(Feature.QUOTA_WORDS) ? "no quota" : "no limit"))
                     : List.of();
         }
         List<CardPart> lines =

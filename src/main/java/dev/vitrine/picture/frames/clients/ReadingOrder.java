@@ -14,10 +14,10 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -49,12 +49,11 @@ record ReadingOrder(
     List<CardPart> parts(ReceivedRecords source) {
         ClientView view = consumer.view();
         Consumed consumed = view == null ? null : view.consumed();
-        StageOptions options = scene.options();
         if (consumed == null
                 || !consumer.isHere()
                 || consumed.consumed() > RECORDS_MAX
                 || consumed.duplicates() > 0
-                || options.showsInternals()
+                || !scene.has(Feature.CLIENT_NOTES)
                 || !scene.allows(Sign.ORDER)) {
             return List.of();
         }

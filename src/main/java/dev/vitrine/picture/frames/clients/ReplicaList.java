@@ -4,14 +4,13 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -42,8 +41,7 @@ public record ReplicaList(TopicPartition id, Colour colour, List<CardPart> parts
     /// The partitions with a list: those whose list a text refers to, and in a lesson those that
     /// are being moved.
     public static List<PartitionView> shown(StageScene scene) {
-        StageOptions options = scene.options();
-        boolean showsMoves = options.isLesson() && options.explains(Term.REASSIGNMENT);
+        boolean showsMoves = scene.has(Feature.LISTS_OF_MOVES);
         return scene.partitions().stream()
                 .filter(each ->
                         scene.shows(Sign.REPLICA_LIST, subject(each.id()))
@@ -173,7 +171,7 @@ public record ReplicaList(TopicPartition id, Colour colour, List<CardPart> parts
         }
 
         private boolean showsOrder() {
-            return scene.options().explains(Term.PREFERRED_LEADER) && !showsRacks();
+            return scene.has(Feature.PREFERRED_LEADERS) && !showsRacks();
         }
 
         /// The state gets a line of its own if it does not fit beside the broker.

@@ -2,13 +2,13 @@ package dev.vitrine.picture.frames.clients;
 
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.cluster.workload.ProducerPlan;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.picture.frames.clients.ColumnPlaces.PartIndex;
 import dev.vitrine.picture.frames.clients.ColumnPlaces.Room;
 import dev.vitrine.picture.frames.clients.ColumnPlaces.Stack;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.scene.ChapterNeeds;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.StageScene;
 
@@ -74,7 +74,7 @@ final class ReservedHeights {
                         .orElse(NAME);
         this.scene = scene;
         this.chapterNeeds =
-                scene.options().showsInternals() ? ChapterNeeds.NONE : scene.chapterNeeds();
+                !scene.has(Feature.CLIENT_NOTES) ? ChapterNeeds.NONE : scene.chapterNeeds();
     }
 
     /// The reserved heights for the items. Includes the absent clients of the chapter's fullest
@@ -140,7 +140,7 @@ final class ReservedHeights {
     private void addCard(String name, @Nullable PartIndex key, double height) {
         String group =
                 consumer(name)
-                        .filter(_ -> scene.willExplain(Term.CONSUMER_GROUP))
+                        .filter(_ -> scene.has(Feature.ROOM_FOR_GROUP_FRAMES))
                         .map(ConsumerPlan::group)
                         .orElse("");
         Entry entry =
@@ -250,7 +250,7 @@ final class ReservedHeights {
                 double does =
                         plan.isTransactional()
                                 ? NOTE + CHIPS
-                                : scene.willExplain(Term.ACKS) ? 2 * LINE : 0;
+                                : scene.has(Feature.ROOM_FOR_ACKS) ? 2 * LINE : 0;
                 int added = chapterNeeds.cards().ofProducer(name);
                 return new Room(
                         key, NAME + CHIPS, does, added, Math.max(3 * LINE, RESERVE - added), 0);
@@ -260,7 +260,7 @@ final class ReservedHeights {
                 .map(plan -> {
                     double details =
                             LINE
-                                    + (scene.willExplain(Term.PARTITION) && !plan.isShared()
+                                    + (scene.has(Feature.ROOM_FOR_PARTITIONS) && !plan.isShared()
                                             ? CHIPS
                                             : 0)
                                     + (plan.settings().containsKey(Membership.INSTANCE_ID)

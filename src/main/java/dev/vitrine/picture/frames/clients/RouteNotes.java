@@ -3,7 +3,6 @@ package dev.vitrine.picture.frames.clients;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.ClientMetadata.Leader;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
@@ -12,6 +11,7 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.CardNote;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.scene.Addresses;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.PartitionUse;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
@@ -80,7 +80,7 @@ record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, d
             }
         }
         if (!learnt.isEmpty()) {
-            boolean hasTerm = scene.options().explains(Term.METADATA);
+            boolean hasTerm = scene.has(Feature.METADATA_WORDS);
             lines.addAll(plain(hasTerm ? say("its metadata:") : say("learnt there:")));
             lines.addAll(learnt);
         }
@@ -95,7 +95,7 @@ record RouteNotes(DrawingBuilder drawing, StageScene scene, ClientView client, d
                         .filter(each -> client.topics().contains(each.id().topic()))
                         .toList();
         boolean isShown =
-                !scene.options().showsInternals()
+                scene.has(Feature.CLIENT_NOTES)
                         && scene.allows(Sign.READS_FROM)
                         && client.isHere()
                         && read.size() == 1

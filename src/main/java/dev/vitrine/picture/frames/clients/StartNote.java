@@ -13,7 +13,7 @@ import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.scene.ClientColours;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.TextStyle;
 
@@ -67,10 +67,10 @@ record StartNote(NoteOnCard note, StageClient consumer) {
     /// Whether the step is about to restart the consumer. The step's text is then about the next
     /// start.
     private boolean startsAgain() {
-        StageOptions options = note.scene().options();
-        return options.references().stream()
+        StageScene scene = note.scene();
+        return scene.stepReferences().stream()
                         .noneMatch(each -> each.sign() == Sign.START && !each.isResult())
-                && options.actions().stream()
+                && scene.actions().stream()
                         .anyMatch(action ->
                                 action instanceof Action.StartConsumer(var plan)
                                         && plan.name().equals(consumer.name()));

@@ -4,7 +4,6 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
@@ -14,6 +13,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.parts.StageLogs;
 import dev.vitrine.picture.logs.Cell;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.ReferencedRows;
@@ -84,7 +84,7 @@ public final class StageDescription {
                 .filter(each ->
                         each.sign() != null
                                 || !each.about().isEmpty()
-                                || !scene.options().isLesson())
+                                || !scene.has(Feature.PLAIN_WORDS))
                 .sorted(Comparator.comparing(each -> each.sign() != Sign.STATE))
                 .forEach(each ->
                         open.computeIfAbsent(each.subject(), _ -> new ArrayList<>()).add(each));
@@ -196,9 +196,7 @@ public final class StageDescription {
     }
 
     private String wires(StageClient client) {
-        if (client.member() != null
-                && client.isHere()
-                && scene.options().explains(Term.CONSUMER_GROUP)) {
+        if (client.member() != null && client.isHere() && scene.has(Feature.GROUP_FRAMES)) {
             String owned =
                     new Membership(client)
                             .owned().stream()
@@ -338,9 +336,7 @@ public final class StageDescription {
         }
         sentences.add(names.of(thing), own);
         String name =
-                scene.options().explains(Term.CONSUMER_GROUP)
-                        ? names.of(thing)
-                        : scene.nameOf(group.name());
+                scene.has(Feature.GROUP_FRAMES) ? names.of(thing) : scene.nameOf(group.name());
         for (PartitionView partition : partitions.stream().limit(PARTITIONS_MAX).toList()) {
             List<Clause> here =
                     all.stream()
@@ -372,9 +368,7 @@ public final class StageDescription {
     /// answer.
     private Optional<String> committed(GroupView group, TopicPartition id) {
         boolean isSaid =
-                scene.allows(Sign.COMMITTED)
-                        && !group.isShared()
-                        && !scene.options().answers().isOpen();
+                scene.allows(Sign.COMMITTED) && !group.isShared() && !scene.answers().isOpen();
         return group.lags().stream()
                 .filter(each -> isSaid && each.id().equals(id) && each.committed() >= 0)
                 .findFirst()

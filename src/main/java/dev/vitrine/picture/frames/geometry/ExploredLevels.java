@@ -1,5 +1,6 @@
 package dev.vitrine.picture.frames.geometry;
 
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 
@@ -18,7 +19,7 @@ public final class ExploredLevels {
 
     /// Whether the cells at [ZoomLevel#LANES] have names.
     static boolean hasNames(StageScene scene, StageGeometry geometry) {
-        return scene.isExplored()
+        return scene.has(Feature.NAMED_SMALL_CELLS)
                 && geometry.level() == ZoomLevel.LANES
                 && geometry.pitch() >= NAMES_PITCH_MIN
                 && geometry.cards().getFirst().width() >= NAMES_WIDTH_MIN;
@@ -26,7 +27,7 @@ public final class ExploredLevels {
 
     /// Whether the rows have room for the signs of replication.
     public static boolean hasSigns(StageScene scene, StageGeometry geometry) {
-        return scene.isExplored()
+        return scene.has(Feature.NAMED_SMALL_CELLS)
                 && geometry.pitch() >= SIGNS_PITCH_MIN
                 && geometry.cards().getFirst().width() >= SIGNS_WIDTH_MIN
                 && (geometry.level() == ZoomLevel.RECORDS || hasNames(scene, geometry));
@@ -34,6 +35,6 @@ public final class ExploredLevels {
 
     /// Whether the signs of replication are drawn: in lessons, and otherwise where they have room.
     public static boolean showsSigns(StageScene scene, StageGeometry geometry) {
-        return scene.options().isLesson() || hasSigns(scene, geometry);
+        return scene.has(Feature.NOTES_AT_SMALL_CELLS) || hasSigns(scene, geometry);
     }
 }

@@ -2,7 +2,6 @@ package dev.vitrine.picture.frames.geometry;
 
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.SignTrait;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
@@ -12,6 +11,7 @@ import dev.vitrine.picture.logs.Detail;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.SegmentBoxes;
 import dev.vitrine.picture.logs.Truncation;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.MarkRoom;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
@@ -157,8 +157,7 @@ public record RecordMeasures(
                 scene.partitions().stream()
                         .flatMap(partition -> partition.logs().stream())
                         .anyMatch(log -> !log.segments().isEmpty());
-        return (hasSegments || scene.chapterRefersTo(SignTrait.BRINGS_SEGMENTS))
-                        && scene.willShow(Sign.SEGMENT)
+        return (hasSegments || scene.has(Feature.SEGMENT_BOXES)) && scene.willShow(Sign.SEGMENT)
                 ? SegmentBoxes.CAPTION
                 : 0;
     }
@@ -203,7 +202,7 @@ public record RecordMeasures(
     }
 
     private static boolean neverEnds(StageScene scene) {
-        return scene.options().isLesson()
+        return scene.has(Feature.STEADY_CELLS)
                 && (scene.left().stream().anyMatch(each -> each.settings().containsKey("rate"))
                         || scene.chapterNeeds().producers().stream()
                                 .anyMatch(plan ->
@@ -217,7 +216,7 @@ public record RecordMeasures(
 
     /// One past the last offset that needs a column: for a record, or for an answer.
     private static long reach(StageScene scene, PartitionView partition) {
-        long answers = scene.options().answers().end(partition.id());
+        long answers = scene.answers().end(partition.id());
         return Math.max(answers, Truncation.reach(partition, scene.nowMs(), true));
     }
 

@@ -77,7 +77,7 @@ public record RowCardLayout(
 
     /// @param level [ZoomLevel#RECORDS] or [ZoomLevel#LANES]
     static Cards of(ZoomLevel level, Box brokers, Load load) {
-        if (level == ZoomLevel.LANES && load.isExplored()) {
+        if (level == ZoomLevel.LANES && load.namesSmallCells()) {
             Cards named = NAMED.withAllRows(brokers, load);
             return named.fitting() >= load.rows() && isWithin(brokers, named)
                     ? named

@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.NumberFormats;
@@ -57,7 +58,7 @@ public record RowMeasures(
     /// Whether the cells at [ZoomLevel#LANES] have names. A step of a lesson needs them also where
     /// the stage is too low for [ZoomLevel#RECORDS]. They have no offsets then.
     public static boolean hasNames(StageScene scene, StageGeometry geometry) {
-        if (scene.isExplored()) {
+        if (scene.has(Feature.NAMED_SMALL_CELLS)) {
             return ExploredLevels.hasNames(scene, geometry);
         }
         return scene.needs() != null
@@ -107,7 +108,7 @@ public record RowMeasures(
                     StageGeometry.clamp(
                             Math.floor(lane / NAMED_PLACES), NAMED_PITCH_MIN, NAMED_PITCH_MAX);
             cellHeight = Math.round(Math.min(cellPitch, geometry.pitch() * NAMED_HEIGHT_SHARE));
-            if (scene.isExplored()) {
+            if (scene.has(Feature.NAMED_SMALL_CELLS)) {
                 cellPitch =
                         StageGeometry.clamp(
                                 Math.floor((lane - words) / EXPLORED_PLACES),

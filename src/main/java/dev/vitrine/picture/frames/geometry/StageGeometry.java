@@ -116,7 +116,7 @@ public record StageGeometry(
     /// @param withFoot whether cards have a last row for internal topics
     /// @param aroundCells the height of a row without its cells at [ZoomLevel#RECORDS]
     /// @param optional the extra height that such a row takes if there is space
-    /// @param isExplored whether the cards are laid out for [ExploredLevels]
+    /// @param namesSmallCells whether the cards are laid out for [ExploredLevels]
     /// @param grows whether cells get larger where there is room
     /// @param controllers the number of controllers in the [ControllerStrip] above all columns
     public record Load(
@@ -124,7 +124,7 @@ public record StageGeometry(
             boolean withFoot,
             double aroundCells,
             double optional,
-            boolean isExplored,
+            boolean namesSmallCells,
             Sides sides,
             boolean grows,
             int controllers,
@@ -211,7 +211,7 @@ public record StageGeometry(
                 Math.round(
                         clamp(many ? width * 0.05 : width * 0.105 - 36, Math.max(36, gapMin), 150));
         double gapRight = Math.round(clamp(many ? width * 0.045 : width * 0.09 - 30, 34, 130));
-        if (load.isExplored() && load.rows() > ONE_COLUMN_ROWS_MAX) {
+        if (load.namesSmallCells() && load.rows() > ONE_COLUMN_ROWS_MAX) {
             left = Math.min(left, WRITERS + NARROW_SPACING);
             right = Math.min(right, GROUPS + NARROW_SPACING);
             gapLeft = Math.min(gapLeft, Math.max(gapMin, NARROW_GAP));

@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.frames.parts.StageButton;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -230,7 +231,7 @@ record BrokerNetwork(Grid grid) {
                                                     HEIGHT - PLUG),
                                             ON)));
         }
-        if (grid.model().scene().isExplored()) {
+        if (grid.model().scene().has(Feature.CONTROLS)) {
             String words =
                     say(
                             isCut

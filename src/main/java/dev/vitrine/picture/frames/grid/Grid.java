@@ -175,8 +175,7 @@ public record Grid(
             say("rack %s", name), above().fit(name, inner.width() - 1, TextStyle.STRONG)
         };
         placer.add(
-                Note.of("rack-" + name, Note.Look.STRONG, meaning, forms)
-                        .referenced(model.scene().refersTo(meaning)),
+                model.scene().note("rack-" + name, Note.Look.STRONG, meaning, forms),
                 List.of(Place.leftIn(inner, RACK)));
     }
 }

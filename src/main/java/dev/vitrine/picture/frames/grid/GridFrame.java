@@ -4,10 +4,10 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.ReferencedRows;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
@@ -167,8 +167,7 @@ public final class GridFrame {
 
     private double labelWidth(TextMeasure measure) {
         double widest = LABEL_MIN;
-        if (model.scene().chapterRefersTo(Sign.ISR)
-                && model.scene().willExplain(Term.MIN_INSYNC_REPLICAS)) {
+        if (model.scene().has(Feature.ROOM_FOR_ISR_MINIMUM)) {
             widest = measure.width(say("%s in sync, needs %s", 4, 4), TextStyle.BODY) + 1;
         }
         for (TopicView topic : model.topics()) {
@@ -238,9 +237,9 @@ public final class GridFrame {
         List<TopicPartition> all = named.all();
         Set<TopicPartition> needed = new HashSet<>(named.ofChapter());
         needed.addAll(named.withSigns());
-        boolean isLesson = scene.options().isLesson();
+        boolean hasNamedRows = scene.has(Feature.NAMED_ROWS);
         List<TopicPartition> kept =
-                isLesson
+                hasNamedRows
                         ? named.ofChapter()
                         : model.highlight().subjects().stream()
                                 .flatMap(ReferencedRows::partitionOf)
@@ -279,9 +278,9 @@ public final class GridFrame {
         room = room(heights);
         // A row that the user selects keeps its position, because the thin rows have left space for
         // it.
-        return isLesson
+        return hasNamedRows
                 ? room.with(RowSizes.ofLesson(named, room), 0)
-                : room.with(kept, scene.isExplored() ? 1 : kept.size());
+                : room.with(kept, scene.has(Feature.ROOM_FOR_SELECTED_ROW) ? 1 : kept.size());
     }
 
     private RowSizes.Room room(List<LargeRow> heights) {
@@ -319,7 +318,7 @@ public final class GridFrame {
         }
         return groupColumns() == 0
                 ? GAP
-                : isAllLarge || model.scene().options().isLesson() ? TALL_FOOT : FOOT;
+                : isAllLarge || model.scene().has(Feature.STEADY_ROOM) ? TALL_FOOT : FOOT;
     }
 
     private double roomForRows() {
@@ -336,7 +335,7 @@ public final class GridFrame {
     /// The height of the foot of the groups that end before a topic. A lesson reserves it even
     /// while it is empty.
     private double footBefore(int topic) {
-        return model.scene().options().isLesson()
+        return model.scene().has(Feature.STEADY_ROOM)
                         || spans.spans().stream()
                                 .anyMatch(span ->
                                         span.last() == topic - 1
@@ -347,7 +346,7 @@ public final class GridFrame {
 
     /// Whether the name of a topic stands above its rows.
     boolean hasHeadings() {
-        return !isAllLarge || isCompact() || model.scene().isExplored();
+        return !isAllLarge || isCompact() || model.scene().has(Feature.TOPIC_HEADINGS);
     }
 
     /// How many rows fit into the view, starting at the row `from`; at least one.

@@ -7,7 +7,6 @@ import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.FetchPosition;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
@@ -20,6 +19,7 @@ import dev.vitrine.picture.frames.clients.GroupHead;
 import dev.vitrine.picture.frames.grid.GridGroup.Assignment;
 import dev.vitrine.picture.frames.grid.GridGroup.Member;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.StageClient;
@@ -55,7 +55,7 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
     /// The groups in the order of their arrival, and then the consumers without one.
     List<GridGroup> all() {
         Map<String, List<StageClient>> groups = new LinkedHashMap<>();
-        if (scene.options().showsInternals()) {
+        if (scene.has(Feature.ALL_CLIENTS)) {
             // A group without members has nothing to show when its topics are deleted.
             scene.groups().stream()
                     .filter(group ->
@@ -76,7 +76,7 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
         for (StageClient client : StageClient.right(scene)) {
             // In free play a frame stands for a group that a coordinator has.
             if (client.groupName().isEmpty()
-                    || (scene.options().showsInternals()
+                    || (scene.has(Feature.ALL_CLIENTS)
                             && client.group() == null
                             && !client.isHere())) {
                 join(alone, alone(client));
@@ -134,7 +134,7 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
 
     /// The consumers that the step will start.
     private List<ConsumerPlan> coming() {
-        return Stream.concat(scene.options().actions().stream(), scene.options().turn().stream())
+        return Stream.concat(scene.actions().stream(), scene.turn().stream())
                 .flatMap(each ->
                         each instanceof Action.StartConsumer(var plan)
                                 ? Stream.of(plan)
@@ -158,7 +158,7 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
             Membership membership = new Membership(client);
             // A member that has stopped keeps its partitions until it has left.
             List<TopicPartition> own =
-                    scene.options().showsInternals() || !client.isHere()
+                    scene.has(Feature.COORDINATORS_VIEW) || !client.isHere()
                             ? membership.assigned()
                             : membership.owned();
             own =
@@ -200,11 +200,11 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
                                 () -> notes(group, partition, former.get(id))));
             }
         }
-        boolean isSelected = highlight.has(subject) && !scene.options().isLesson();
+        boolean isSelected = highlight.has(subject) && scene.has(Feature.SELECTION);
         int rank = clients.stream().mapToInt(this::rank).max().orElse(0);
         return new GridGroup(
                 name,
-                scene.options().explains(Term.CONSUMER_GROUP) && !name.isEmpty()
+                scene.has(Feature.GROUP_FRAMES) && !name.isEmpty()
                         ? List.of(head.title(), scene.nameOf(name))
                         : List.of(""),
                 colour,
@@ -258,7 +258,7 @@ record GridGroups(StageScene scene, Highlight highlight, ClientSummary summary) 
         boolean hasRow = scene.partitions().stream().anyMatch(each -> rows.containsKey(each.id()));
         return new GridGroup(
                 client.name(),
-                List.of(scene.options().explains(Term.CONSUMER_GROUP) ? say("no group") : ""),
+                List.of(scene.has(Feature.GROUP_FRAMES) ? say("no group") : ""),
                 ClientColours.colour(client),
                 new DrawnElement(
                         "alone-" + client.name(),

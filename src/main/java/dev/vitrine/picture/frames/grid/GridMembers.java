@@ -19,6 +19,7 @@ import dev.vitrine.picture.frames.grid.GridGroup.Member;
 import dev.vitrine.picture.frames.parts.ClientDetail;
 import dev.vitrine.picture.frames.parts.Handle;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.PartState;
 import dev.vitrine.picture.scene.RecordContents;
@@ -71,7 +72,7 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
         scene.pipelines().stream()
                 .filter(each -> each.reader().name().equals(client.name()))
                 .forEach(each -> about.add(new Subject.OfClient(each.writer().name())));
-        if (scene.options().showsInternals()) {
+        if (scene.has(Feature.CLIENT_DETAILS)) {
             own.addAll(internals(client));
         }
         own.addAll(received(client, state));
@@ -79,15 +80,15 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
         return new Member(
                 List.of(scene.nameOf(client.name())),
                 client.name(),
-                ClientCard.element(client, scene.options(), tip, GridGroups.NOWHERE)
+                ClientCard.element(client, scene, tip, GridGroups.NOWHERE)
                         .with(SignMeaning.ofThing(colour, about)),
                 client.isHere(),
                 ClientState.look(state, client, scene),
                 scene.refersTo(about.getFirst()),
-                client.isLit(highlight) && !scene.options().isLesson(),
+                client.isLit(highlight) && scene.has(Feature.SELECTION),
                 own,
                 width ->
-                        scene.options().showsInternals() ? List.of() : summary.parts(client, width),
+                        !scene.has(Feature.CLIENT_NOTES) ? List.of() : summary.parts(client, width),
                 Handle.of(scene, view));
     }
 
@@ -129,7 +130,7 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
         Subject subject = new Subject.OfClient(client.name());
 
         // The count could reveal the answer to an open question.
-        if (scene.options().answers().isOpen()
+        if (scene.answers().isOpen()
                 || state == ClientState.IDLE
                 || !scene.details().ofClient(client.name())) {
             return List.of();
@@ -181,7 +182,7 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
     /// The card of a partition's owner; null if it has none. The members of a share group read a
     /// partition together, so they get one merged card.
     @Nullable Member owner(GroupHead head, List<Member> members) {
-        boolean isLesson = scene.options().isLesson();
+
         if (members.size() <= 1) {
             return members.isEmpty() ? null : members.getFirst();
         }
@@ -194,7 +195,9 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                 about.addAll(meaning.about());
             }
             member.notes().stream()
-                    .filter(note -> isLesson && note.look() != Look.QUIET)
+                    .filter(note ->
+                            scene.has(Feature.NOTES_OF_SHARING_MEMBERS)
+                                    && note.look() != Look.QUIET)
                     .forEach(note ->
                             notes.add(
                                     Note.of(

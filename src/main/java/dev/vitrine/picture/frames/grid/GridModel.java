@@ -4,16 +4,15 @@ import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.SignTrait;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.clients.ClientSummary;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.ReferencedRows;
 import dev.vitrine.picture.scene.StageClient;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.StepNeeds;
@@ -45,7 +44,7 @@ public record GridModel(
         boolean joins =
                 scene.chapterNeeds().picture() == Lesson.Picture.AUTO
                         && !scene.chapterNeeds().needsBrokers()
-                        && (scene.references().anyMatch(ReferencedRows::needsCells)
+                        && (scene.has(Feature.NAMED_RECORDS)
                                 || scene.chapterRefersTo(SignTrait.SAYS_PROGRESS))
                         && scene.brokers().size() > 1
                         && scene.brokers().stream().allMatch(NodeView::isUp);
@@ -55,7 +54,9 @@ public record GridModel(
                                 ? List.of()
                                 : new GridGroups(scene, highlight, clients).all());
         List<StageClient> visitors =
-                scene.isExplored() && !scene.isNarrow() ? takeVisitors(scene, readers) : List.of();
+                scene.has(Feature.VISITORS) && !scene.isNarrow()
+                        ? takeVisitors(scene, readers)
+                        : List.of();
         return new GridModel(
                 scene,
                 clients.contents(),
@@ -121,7 +122,7 @@ public record GridModel(
         if (shown.size() <= 1) {
             return shown;
         }
-        if (!scene.options().isLesson()) {
+        if (scene.has(Feature.MARKS_OF_ONE_GROUP)) {
             List<GroupView> withColumn =
                     scene.groups().stream()
                             .filter(group ->
@@ -146,7 +147,7 @@ public record GridModel(
         }
         List<GroupView> plain = shown.stream().filter(group -> !group.isShared()).toList();
         Stream<GroupView> named =
-                scene.options().references().stream()
+                scene.stepReferences().stream()
                         .sorted(Comparator.comparing(each -> each.sign() == null))
                         .flatMap(each -> each.subjects().stream())
                         .flatMap(thing -> plain.stream().filter(group -> isOf(group, thing)));
@@ -170,7 +171,7 @@ public record GridModel(
 
     /// Whether the brokers' network is drawn below them.
     boolean hasNetwork() {
-        return !scene.options().isLesson()
+        return scene.has(Feature.NETWORK)
                 && !scene.isNarrow()
                 && !scene.snapshot().isWatched()
                 && scene.brokers().size() > 1;
@@ -193,7 +194,7 @@ public record GridModel(
 
     /// How many columns stay free for groups that are not there yet.
     int readersAhead() {
-        int least = scene.options().showsInternals() ? 1 : 0;
+        int least = scene.has(Feature.ALL_CLIENTS) ? 1 : 0;
         for (TopicView topic : scene.topics()) {
             least =
                     Math.max(
@@ -228,13 +229,9 @@ public record GridModel(
                 || scene.chapterNeeds().comparesGroups();
     }
 
-    boolean explains(Term term) {
-        return scene.options().explains(term);
-    }
-
     /// Whether to draw a subject as selected; never in a lesson.
     boolean isSelected(Subject thing) {
-        return !scene.options().isLesson()
+        return scene.has(Feature.SELECTION)
                 && (thing instanceof Subject.OfReplica replica
                         ? highlight.hasPart(replica)
                         : highlight.has(thing));

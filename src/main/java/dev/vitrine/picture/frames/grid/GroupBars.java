@@ -5,11 +5,11 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.SignTrait;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -69,7 +69,7 @@ final class GroupBars {
 
     private long span(String topic) {
         boolean hasFewRecords =
-                scene.options().isLesson()
+                scene.has(Feature.STEADY_ROOM)
                         && scene.chapterNeeds().producers().stream()
                                 .noneMatch(plan -> plan.recordsPerSecond() > 0);
         long span = hasFewRecords ? SPAN_MIN / SPAN_STEP : SPAN_MIN;
@@ -96,7 +96,7 @@ final class GroupBars {
                                 group,
                                 row.partition(),
                                 lag,
-                                row.isLarge() || scene.options().isLesson())
+                                row.isLarge() || !scene.has(Feature.ALL_BARS))
                         .withSpan(span(id.topic()));
         if (!isShown(bar, id)) {
             return null;
@@ -131,14 +131,14 @@ final class GroupBars {
         // In a lesson the bar has no priority, so that referenced notes are placed first.
         grid.placer()
                 .add(
-                        !scene.options().isLesson(),
+                        scene.has(Feature.ALL_BARS),
                         () -> {
                             if (grid.placer().taken().hasNoText(box.inset(-1))) {
                                 draw(bar, box, hue, readers.colour());
                                 grid.placer().taken().reserve(box.inset(-2));
                             }
                         });
-        if (isStacked && !scene.options().isLesson()) {
+        if (isStacked && scene.has(Feature.ALL_BARS)) {
             addNotes(bar, group, id, line, on);
         }
         return isStacked ? box : null;
@@ -146,8 +146,8 @@ final class GroupBars {
 
     /// A lesson has bars where it is about amounts, or where records pile up.
     private boolean isShown(GroupBar bar, TopicPartition id) {
-        return !scene.options().isLesson()
-                || scene.chapterRefersTo(SignTrait.BRINGS_LAG_BARS)
+        return scene.has(Feature.ALL_BARS)
+                || scene.has(Feature.BARS_FOR_AMOUNTS)
                 || scene.shownGroups().shown(id).size() > 1
                 || (scene.allows(Sign.LAG)
                         && (bar.unread() > CALM_UNREAD_MAX
@@ -260,7 +260,7 @@ final class GroupBars {
                         "Pale: read. Strong: unread. Dashed: held back by a transaction. Red:"
                                 + " deleted unread. The bar has room for %s records.",
                         grouped(bar.span()));
-        return scene.isExplored() && !scene.snapshot().isWatched()
+        return scene.has(Feature.CONTROLS) && !scene.snapshot().isWatched()
                 ? tip + "\n" + say("Drag the line to move the committed offset.")
                 : tip;
     }

@@ -5,13 +5,13 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.grid.GridGroup.Assignment;
 import dev.vitrine.picture.frames.grid.GridGroup.Member;
 import dev.vitrine.picture.frames.parts.CardPart;
 import dev.vitrine.picture.frames.parts.Handle;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.PartState;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -147,9 +147,7 @@ final class GroupColumns {
     private Shape.Plate frame(GridFrame.GroupPlace place, Paint on) {
         GridGroup group = place.readers();
         Snapshot.GroupView view = scene.snapshot().group(group.name());
-        if (view != null
-                && view.state().isRebalancing()
-                && scene.options().explains(Term.REBALANCE)) {
+        if (view != null && view.state().isRebalancing() && scene.has(Feature.REBALANCE_STATE)) {
             return new Shape.Plate(
                     place.frame(), Grid.RADIUS, on, Paint.of(Colour.WARNING), 3, Shape.Dash.DASHED);
         }
@@ -296,7 +294,7 @@ final class GroupColumns {
         }
         // A thin row has its bar at its lower edge, so notes stay in its middle.
         for (GridRow row : rows) {
-            if (!row.isLarge() && !scene.options().isLesson()) {
+            if (!row.isLarge() && scene.has(Feature.ALL_BARS)) {
                 free.removeIf(
                         each -> each.line().y() < row.bottom() && row.top() < each.line().bottom());
                 if (row.top() > rows.getFirst().top()) {
@@ -417,7 +415,7 @@ final class GroupColumns {
     /// In a lesson, writes the partition's name into each row without a bar or a lag, to explain
     /// why the card is so tall. Names all these rows or none, because a partial list would mislead.
     private void nameRows(List<GridRow> rows, Box inner) {
-        if (!scene.options().isLesson() || !scene.options().explains(Term.PARTITION)) {
+        if (!scene.has(Feature.ROW_NAMES_ON_MEMBERS)) {
             return;
         }
         placer.addLast(() -> {

@@ -48,7 +48,7 @@ public record HeldOnLanes(
             List<String> names = delivery.first().stream().map(RecordText::onCell).toList();
             double barX = lane.right() - SPACING;
             RecordStrip strip =
-                    each.holdsBatches(scene.options())
+                    each.holdsBatches(scene)
                             ? RecordStrip.of(
                                     drawing,
                                     Collections.nCopies(RecordStrip.CELLS_MAX, say("batch")),
@@ -71,7 +71,7 @@ public record HeldOnLanes(
 
     /// Draws a held answer, which comes from the right, with the barrier at its left.
     private void answer(Exchange exchange, Box lane) {
-        String word = exchange.answer(scene.options());
+        String word = exchange.answer(scene);
         String text = "← " + word;
         double width = drawing.pillWidth(text);
         double left = lane.right() - width - SPACING;

@@ -1,7 +1,7 @@
 package dev.vitrine.picture.frames.grid;
 
-import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.MarkRoom;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.signs.LogLines;
@@ -68,15 +68,15 @@ record LargeRow(double replicas, double cell, LogLines lines) {
         LogLines most = MarkRoom.ROOMY.of(scene);
         // In free play a log has the marks of one group, so another group changes no height.
         boolean hasOneGroup =
-                !scene.options().isLesson()
+                scene.has(Feature.MARKS_OF_ONE_GROUP)
                         && scene.groups().stream().noneMatch(Snapshot.GroupView::isShared);
         int count =
                 hasOneGroup ? (MarkRoom.hasAclLine(scene) ? 2 : 1) : MarkRoom.FLAGS.lines(scene);
-        boolean hasBars = !scene.options().isLesson() && !scene.isNarrow();
+        boolean hasBars = scene.has(Feature.ALL_BARS) && !scene.isNarrow();
         Set<Part> has = EnumSet.noneOf(Part.class);
         List<LargeRow> sizes = new ArrayList<>(List.of(with(has, most, count, isSpread, hasBars)));
         for (Part part : hasWideCells ? OF_WIDE_CELLS : List.of(Part.values())) {
-            if ((part != Part.EPOCHS || scene.chapterRefersTo(Sign.EPOCH_RECORDS))
+            if ((part != Part.EPOCHS || scene.has(Feature.EPOCH_COLOURS))
                     && (part != Part.SHARE_LINES || !hasOneGroup)) {
                 has.add(part);
             }

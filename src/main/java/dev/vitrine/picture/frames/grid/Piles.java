@@ -7,6 +7,7 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -54,7 +55,7 @@ record Piles(Grid grid) {
                 Subject producer = new Subject.OfClient(client.name());
                 // If the pile is too small to read, a reference to the producer points at its card
                 // instead, which names the records.
-                if (isReadable(row) || !scene.refersTo(Sign.KEPT, producer)) {
+                if (isReadable(row) || !scene.details().ofPile(producer)) {
                     about.add(producer);
                 }
             }
@@ -63,7 +64,7 @@ record Piles(Grid grid) {
         if (records > 0
                 && (!scene.episode().leavesOut(id)
                         || row.isFolded()
-                        || scene.refersTo(Sign.KEPT))) {
+                        || scene.has(Feature.ALL_PILES))) {
             draw(
                     row,
                     records,
@@ -164,7 +165,7 @@ record Piles(Grid grid) {
                     ? new Box(labels.x(), row.bottom() - 2, labels.width(), 2)
                     : new Box(labels.x(), labels.centreY() - LINE / 2, THIN_WIDTH, LINE);
         }
-        int notes = grid.model().scene().refersTo(Sign.REPLICA_LIST) ? 2 : 1;
+        int notes = grid.model().scene().has(Feature.REPLICA_LISTS) ? 2 : 1;
         double top = labels.centreY() + 2 + (isCompact ? 0 : notes * WORDS);
         double height = Math.min(LINES_MAX * LINE, row.bottom() - top - (isCompact ? 0 : WORDS));
         return height >= LINE

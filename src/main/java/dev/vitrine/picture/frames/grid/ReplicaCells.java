@@ -20,6 +20,7 @@ import dev.vitrine.picture.logs.LogTrack;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.ReplicaWords;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.PartState;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.shapes.Box;
@@ -377,7 +378,7 @@ final class ReplicaCells {
     /// column, or at the log if the group has no column.
     private void otherGroups(GridRow row, LogDrawing drawn, LinesAroundLog around) {
         TopicPartition id = row.partition().id();
-        if (model.scene().options().references().isEmpty()) {
+        if (!model.scene().has(Feature.NOTES_OF_OTHER_GROUPS)) {
             return;
         }
         List<Cell> cells =
@@ -410,7 +411,7 @@ final class ReplicaCells {
         if (frame.isCompact()) {
             return Set.of();
         }
-        return model.scene().options().isLesson()
+        return model.scene().has(Feature.BARRIER_WORDS)
                 ? Set.of(Sign.NOBODY_READS)
                 : Set.of(Sign.NOBODY_READS, Sign.BARRIER);
     }
@@ -422,7 +423,7 @@ final class ReplicaCells {
         long last = Math.min(window.to(), drawn.row().log().logEndOffset()) - 1;
         if (last >= window.from()
                 && model.scene().shows(Sign.OFFSETS)
-                && (window.from() > 0 || model.scene().refersTo(Sign.OFFSETS))) {
+                && (window.from() > 0 || model.scene().has(Feature.FIRST_OFFSETS))) {
             placer.add(
                     Note.of(
                             drawn.row().id("last-offset"),
@@ -489,7 +490,7 @@ final class ReplicaCells {
     }
 
     private void scrollButton(ReplicaView log, Box cells, long first, boolean isBack) {
-        if (model.scene().isExplored()) {
+        if (model.scene().has(Feature.CONTROLS)) {
             String words = say(isBack ? "Show older records" : "Show newer records");
             Box box =
                     new Box(

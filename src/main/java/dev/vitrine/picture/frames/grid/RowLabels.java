@@ -4,10 +4,9 @@ import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
-import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.clients.ReplicaList;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -122,7 +121,7 @@ record RowLabels(Grid grid) {
         String text;
         if (!row.isLarge() || grid.frame().isCompact()) {
             text = Integer.toString(id.partition());
-        } else if (grid.model().explains(Term.PARTITION)) {
+        } else if (grid.model().scene().has(Feature.PARTITION_NAMES)) {
             // Digits differ in width. Measure each as a 4, so that all rows of a topic cut its name
             // at the same letter.
             String number = "-" + id.partition();
@@ -143,7 +142,7 @@ record RowLabels(Grid grid) {
         List<Note> notes =
                 new ArrayList<>(
                         new RoleRule(new Replication(scene, row.partition())).ofPartition());
-        if (scene.refersTo(Sign.REPLICA_LIST)) {
+        if (scene.has(Feature.REPLICA_LISTS)) {
             Stream.of(ReplicaList.note(drawing, scene, row.partition()))
                     .filter(Note::isReferenced)
                     .forEach(notes::add);
@@ -183,7 +182,7 @@ record RowLabels(Grid grid) {
                 grid.placer().add(note, List.of(Place.leftIn(line, ON)));
             }
         }
-        if (grid.model().scene().isExplored()) {
+        if (grid.model().scene().has(Feature.LINKS)) {
             drawing.add(
                     new DrawnElement(
                             "row-" + id,

@@ -2,11 +2,9 @@ package dev.vitrine.picture.frames.grid;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.SignTrait;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.geometry.LogScroll;
 import dev.vitrine.picture.frames.geometry.RecordMeasures;
 import dev.vitrine.picture.frames.parts.NamedSigns;
@@ -16,6 +14,8 @@ import dev.vitrine.picture.logs.Detail;
 import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.Truncation;
 import dev.vitrine.picture.scene.ExpectedLogs;
+import dev.vitrine.picture.scene.Feature;
+import dev.vitrine.picture.scene.ReferencedRows;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
@@ -159,7 +159,7 @@ public final class RowWindows {
     }
 
     boolean hasSegments() {
-        return scene.chapterRefersTo(SignTrait.BRINGS_SEGMENTS);
+        return scene.has(Feature.SEGMENT_BOXES);
     }
 
     /// The number of columns for named cells. Long keys and values widen the cells as far as the
@@ -198,8 +198,7 @@ public final class RowWindows {
         return row.parts().lines().offsets() == 0
                         && cells.width() >= TABS_FROM
                         && scene.shows(Sign.OFFSETS)
-                        && !scene.chapterRefersTo(SignTrait.BRINGS_DELETED_RECORDS)
-                        && !scene.chapterRefersTo(Sign.OUT_OF_DATE)
+                        && scene.has(Feature.OFFSETS_IN_CELLS)
                 ? DIGIT * (Long.toString(Math.max(0, last)).length() + 1)
                 : 0;
     }
@@ -234,9 +233,7 @@ public final class RowWindows {
     /// The first offset that has a cell. Deleted records keep their cells in a chapter that refers
     /// to them.
     private long start(PartitionView partition) {
-        return scene.chapterRefersTo(SignTrait.BRINGS_DELETED_RECORDS)
-                ? 0
-                : LogScroll.start(partition);
+        return scene.has(Feature.DELETED_CELLS) ? 0 : LogScroll.start(partition);
     }
 
     /// One past the last column that the logs need.
@@ -244,7 +241,7 @@ public final class RowWindows {
         long reach =
                 Math.max(
                         LogScroll.end(partition) + (hasSegments() ? 1 : 0),
-                        scene.options().answers().end(partition.id()));
+                        scene.answers().end(partition.id()));
         for (ReplicaView log : partition.logs()) {
             Truncation cut = Truncation.newest(partition, log, scene.nowMs());
             reach =
@@ -259,18 +256,8 @@ public final class RowWindows {
     }
 
     private Optional<Range> namedOffsets(PartitionView partition) {
-        Subject own = new Replication(scene, partition).subject();
-        Stream<Range> answers =
-                scene.options().answers().in(partition.id()).stream()
-                        .map(spot -> new Range(spot.offset(), spot.offset() + 1));
-        Stream<Range> texts =
-                scene.options().references().stream()
-                        .filter(each -> each.subjects().contains(own))
-                        .flatMap(each -> Stream.ofNullable(each.offsets()));
-        return Stream.concat(answers, texts)
-                .reduce((one, other) ->
-                        new Range(
-                                Math.min(one.from(), other.from()), Math.max(one.to(), other.to())))
+        return new ReferencedRows(scene)
+                .offsetsIn(partition.id())
                 .or(() -> newestSign(partition))
                 .or(() -> lost(partition));
     }

@@ -4,7 +4,6 @@ import static dev.vitrine.picture.shapes.NumberFormats.grouped;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
@@ -19,6 +18,7 @@ import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.ReplicaWords;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -149,7 +149,7 @@ final class ThinLogs {
                 new LogRow(
                         log,
                         role,
-                        node.isUp() && grid.model().explains(Term.REPLICA)
+                        node.isUp() && grid.model().scene().has(Feature.UNCOPIED_RECORDS)
                                 ? partition.highWatermark()
                                 : LogRow.NEVER,
                         LogRow.NEVER,

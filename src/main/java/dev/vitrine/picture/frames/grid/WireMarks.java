@@ -7,6 +7,7 @@ import dev.vitrine.picture.frames.wires.LineMarks;
 import dev.vitrine.picture.scene.ClientTraffic;
 import dev.vitrine.picture.scene.ErrorLook;
 import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -47,7 +48,7 @@ record WireMarks(
 
     /// In free play, adds an element at the point where a wire meets its broker.
     void end(ClientTraffic.Wire wire, Route.Point at) {
-        if (scene.isExplored()) {
+        if (scene.has(Feature.LINKS)) {
             drawing.add(
                     new DrawnElement(
                                     (wire.writes() ? "sends-" : "fetches-")

@@ -3,12 +3,11 @@ package dev.vitrine.picture.frames.parts;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Pulsing;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.TurnControl;
 import dev.vitrine.picture.shapes.Box;
@@ -324,10 +323,7 @@ public interface CardPart {
         }
 
         private String tip(TopicPartition id) {
-            StageOptions options = scene.options();
-            if (!group.isShared()
-                    && options.explains(Term.LAG)
-                    && options.explains(Term.HIGH_WATERMARK)) {
+            if (!group.isShared() && scene.has(Feature.LAG_TIPS)) {
                 for (Lag lag : group.lags()) {
                     if (lag.id().equals(id)) {
                         return LagText.tip(lag);

@@ -1,6 +1,7 @@
 package dev.vitrine.picture.frames.parts;
 
-import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.Feature;
+import dev.vitrine.picture.scene.StageScene;
 
 import java.util.List;
 
@@ -26,8 +27,8 @@ public enum ClientDetail {
 
     /// The levels that a stage may use. `ROW`, `COUNT` and `BRIEF` cannot show a client's buttons
     /// and records. So a stage that hides the internals omits whole groups instead.
-    public static List<ClientDetail> allowedBy(StageOptions options) {
-        return options.showsInternals()
+    public static List<ClientDetail> allowedBy(StageScene scene) {
+        return scene.has(Feature.COMPACT_CLIENTS)
                 ? List.of(FULL, SHORT, ROW, COUNT, BRIEF)
                 : List.of(FULL, SHORT, NAME, LOW, BARE);
     }

@@ -3,11 +3,11 @@ package dev.vitrine.picture.frames.parts;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.Timeouts.Timeout;
 import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.scene.Durations;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -199,7 +199,7 @@ public record Countdown(
         return switch (timeout.kind()) {
             case LAG -> say("no copying");
             case BROKER_SESSION, MEMBER_SESSION ->
-                    scene.options().explains(Term.HEARTBEAT)
+                    scene.has(Feature.HEARTBEAT_WORDS)
                             ? say("no heartbeat")
                             : say("no sign of life");
             case POLL -> say("no request for records");

@@ -20,7 +20,6 @@ import dev.vitrine.model.projection.snapshot.Timeouts.Timeout;
 import dev.vitrine.model.projection.wait.MemberSession;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageClient;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 
 import java.util.ArrayList;
@@ -135,13 +134,10 @@ public record Countdowns(StageScene scene) {
     }
 
     private Optional<Countdown> shown(String id, Timeout timeout, List<Subject> about, Term term) {
-        StageOptions options = scene.options();
         boolean isReferenced =
                 about.stream().anyMatch(each -> scene.refersTo(Sign.COUNTDOWN, each));
         boolean matters =
-                options.explains(term)
-                        && !timeout.hasRunOut()
-                        && timeout.limitMs() <= UNASKED_MS_MAX;
+                scene.explains(term) && !timeout.hasRunOut() && timeout.limitMs() <= UNASKED_MS_MAX;
         return isReferenced || matters
                 ? Optional.of(new Countdown(scene, "countdown-" + id, timeout, about, isReferenced))
                 : Optional.empty();

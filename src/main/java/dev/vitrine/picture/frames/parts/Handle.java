@@ -4,6 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -29,7 +30,7 @@ public record Handle(String client, String offer, Shape.Glyph glyph, String tool
     /// client that is gone has only a button to restart it. Empty for external clients, which
     /// Vitrine cannot control.
     public static List<Handle> of(StageScene scene, @Nullable ClientView client) {
-        if (!scene.isExplored()
+        if (!scene.has(Feature.CONTROLS)
                 || client == null
                 || !client.inApp()
                 || scene.pipelines().stream().anyMatch(each -> each.writer().equals(client))) {

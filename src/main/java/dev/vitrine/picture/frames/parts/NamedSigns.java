@@ -36,7 +36,7 @@ public record NamedSigns(StageLogs logs) {
         StageScene scene = logs.scene();
         ReplicaView log = partition.log(partition.leader());
         NodeView leader = scene.snapshot().node(partition.leader());
-        if (log == null || leader == null || scene.options().references().isEmpty()) {
+        if (log == null || leader == null || scene.stepReferences().isEmpty()) {
             return List.of();
         }
         OffsetWindow window =

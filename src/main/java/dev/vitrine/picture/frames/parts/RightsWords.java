@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Denial;
 import dev.vitrine.model.projection.snapshot.Rights;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageClient;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
@@ -53,7 +54,7 @@ public record RightsWords(DrawingBuilder drawing, StageScene scene) {
                             SignMeaning.of(Sign.USER, Colour.ACCENT, subject),
                             width));
         }
-        if (denial != null && scene.options().showsInternals() && detail == ClientDetail.FULL) {
+        if (denial != null && scene.has(Feature.CLIENT_DETAILS) && detail == ClientDetail.FULL) {
             parts.addAll(
                     CardPart.Line.wrapped(
                             drawing,

@@ -3,7 +3,6 @@ package dev.vitrine.picture.frames.parts;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.Ghost;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
@@ -30,12 +29,12 @@ import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.ReplicaWords;
 import dev.vitrine.picture.logs.SegmentBoxes;
 import dev.vitrine.picture.logs.Truncation;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.GroupProgress;
 import dev.vitrine.picture.scene.ProgressFinder;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -182,7 +181,7 @@ public record StageLogs(
             PartitionView partition, LogDrawing drawn, LogLabels labels, Room room) {
         deleted(partition, drawn.row(), drawn.track());
         new OutOfDateWords(drawn.row(), drawn.track()).draw();
-        if (!scene.options().isLesson()
+        if (!scene.has(Feature.EMPTY_PLACES)
                 && LogScroll.end(partition) == 0
                 && drawn.row().truncations().isEmpty()) {
             var _ = labels.note(say("no records"), TextStyle.BODY, Colour.MUTED);
@@ -191,12 +190,12 @@ public record StageLogs(
             labelNamedCells(labels, room.box);
             offsetsSign(drawn, LogLines.TO_OFFSETS);
         }
-        new LogElements(drawn).add(scene.isExplored());
+        new LogElements(drawn).add(scene.has(Feature.LINKS));
     }
 
     private void aroundSmallCells(LogDrawing drawn, LogLabels labels) {
         labelSmallCells(labels);
-        if (scene.isExplored() && drawn.track().window().detail() == Detail.SQUARE) {
+        if (scene.has(Feature.LINKS) && drawn.track().window().detail() == Detail.SQUARE) {
             new LogElements(drawn).addLinks();
         }
     }
@@ -233,7 +232,7 @@ public record StageLogs(
                     drawn, lines.offsets() > 0 ? LogLines.TO_OFFSETS : -track.box().height() / 2);
         }
         if (track.window().cellWidth() >= ReferencedElements.SIDE_MIN) {
-            new LogElements(drawn).addCells(scene.isExplored());
+            new LogElements(drawn).addCells(scene.has(Feature.LINKS));
         }
         return drawn;
     }
@@ -251,8 +250,7 @@ public record StageLogs(
                                         && (mark != LogMark.HIGH_WATERMARK
                                                 || scene.details().ofHighWatermark(log.id())))
                         .toList();
-        boolean follows =
-                row.role() == ReplicaRole.IN_SYNC && scene.options().explains(Term.REPLICA);
+        boolean follows = row.role() == ReplicaRole.IN_SYNC && scene.has(Feature.UNCOPIED_RECORDS);
         return new LogRow(
                 log,
                 new Replication(scene, partition).thinksItLeads(node.id())
@@ -260,7 +258,7 @@ public record StageLogs(
                         : row.role(),
                 follows ? partition.highWatermark() : row.committedTo(),
                 LogRow.NEVER,
-                scene.chapterRefersTo(Sign.EPOCH_RECORDS) ? row.hue() : scene.hue(log.id()),
+                scene.has(Feature.EPOCH_COLOURS) ? row.hue() : scene.hue(log.id()),
                 row.truncations(),
                 marks,
                 row.records(),
@@ -268,8 +266,7 @@ public record StageLogs(
     }
 
     private SegmentBoxes segments(PartitionView partition, LogDrawing drawn, Box boxes) {
-        boolean isCompacted =
-                isCompacted(scene, partition) && scene.options().explains(Term.COMPACTION);
+        boolean isCompacted = isCompacted(scene, partition) && scene.has(Feature.COMPACTION_WORDS);
         return new SegmentBoxes(drawn.row(), drawn.track(), boxes.y(), boxes.bottom(), isCompacted);
     }
 
@@ -283,7 +280,7 @@ public record StageLogs(
         }
         boolean isAlone = partition.logs().size() == 1 && drawn.row().marks().isEmpty();
         // In free play, the legend gives a dotted cell another meaning.
-        if (scene.options().isLesson()
+        if (scene.has(Feature.EMPTY_PLACES)
                 && drawn.row().truncations().isEmpty()
                 && (isAlone || LogScroll.end(partition) == 0)) {
             new EmptyPlaces(drawn.row(), drawn.track()).draw(to);
@@ -292,14 +289,13 @@ public record StageLogs(
 
     /// Why a lesson's log has deleted records; empty if that is not explained, or not certain.
     private String reasonForDeletion(PartitionView partition) {
-        StageOptions options = scene.options();
         TopicView topic = scene.snapshot().topic(partition.id().topic());
-        if (topic == null || !options.isLesson()) {
+        if (topic == null || !scene.has(Feature.REASONS_FOR_DELETION)) {
             return "";
         }
         return switch (topic.configs().getOrDefault("cleanup.policy", "delete")) {
-            case "compact" -> options.explains(Term.COMPACTION) ? say("by compaction") : "";
-            case "delete" -> options.explains(Term.RETENTION) ? byRetention(partition) : "";
+            case "compact" -> scene.has(Feature.COMPACTION_WORDS) ? say("by compaction") : "";
+            case "delete" -> scene.has(Feature.RETENTION_WORDS) ? byRetention(partition) : "";
             default -> "";
         };
     }
@@ -307,7 +303,7 @@ public record StageLogs(
     private String byRetention(PartitionView partition) {
         ReplicaView log = partition.log(partition.leader());
         boolean isEmpty = log != null && log.logStartOffset() == log.logEndOffset();
-        return isEmpty && scene.options().explains(Term.SEGMENT)
+        return isEmpty && scene.has(Feature.SEGMENT_WORDS)
                 ? say("every segment, even the active one")
                 : say("the oldest, by retention");
     }
@@ -329,7 +325,8 @@ public record StageLogs(
         boolean needsRecords =
                 window.detail() == Detail.NAMED
                         || (window.detail() == Detail.SQUARE
-                                && (scene.options().isLesson() || !log.transactions().isEmpty()));
+                                && (scene.has(Feature.NOTES_AT_SMALL_CELLS)
+                                        || !log.transactions().isEmpty()));
         if (needsRecords) {
             contents.request(partition, log, node.isUp(), window.from(), window.to());
         }
@@ -364,7 +361,7 @@ public record StageLogs(
             PartitionView partition,
             ReplicaView log,
             OffsetWindow window) {
-        if (!scene.options().explains(Term.REPLICA)) {
+        if (!scene.has(Feature.UNCOPIED_RECORDS)) {
             return LogRow.NEVER;
         }
         if (node.isUp()) {
@@ -427,7 +424,7 @@ public record StageLogs(
         SignMeaning meaning = SignMeaning.of(Sign.OFFSETS, Colour.ACCENT, replica);
         OffsetWindow window = drawn.track().window();
         long end = Math.min(window.to(), log.logEndOffset());
-        if (end > window.from() && scene.shows(meaning) && scene.refersTo(meaning)) {
+        if (end > window.from() && scene.shows(meaning) && scene.details().ofSign(meaning)) {
             Box cells = drawn.track().cell(window.from()).union(drawn.track().cell(end - 1));
             double centreY = cells.bottom() + below;
             double side = ReferencedElements.SIDE_MIN;
@@ -440,7 +437,7 @@ public record StageLogs(
         if (scene.shows(Sign.EPOCH_RECORDS)) {
             labels.epochStarts();
         }
-        if (!scene.options().isLesson()) {
+        if (!scene.has(Feature.NOTES_AT_SMALL_CELLS)) {
             labels.highWatermark();
         }
         labels.dropped();
@@ -452,7 +449,8 @@ public record StageLogs(
         // replaced leader, and no replica has to catch up with it.
         long records = partition.logEnd() - log.logEndOffset();
         boolean mayHaveNote =
-                scene.options().isLesson() || drawn.track().window().detail() == Detail.NAMED;
+                scene.has(Feature.NOTES_AT_SMALL_CELLS)
+                        || drawn.track().window().detail() == Detail.NAMED;
         if (records <= 0
                 || (mayHaveNote && new Replication(scene, partition).missing(log).size() > 0)) {
             return;

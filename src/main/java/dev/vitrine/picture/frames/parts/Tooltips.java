@@ -2,7 +2,6 @@ package dev.vitrine.picture.frames.parts;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.OutsideClient;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -16,6 +15,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.ReplicaWords;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.words.LagText;
@@ -40,7 +40,7 @@ public final class Tooltips {
         if (node.state() == NodeState.PAUSED) {
             tip.append(": " + say("its connections stay open, but it answers nothing"));
         }
-        boolean knowsController = scene.options().explains(Term.CONTROLLER);
+        boolean knowsController = scene.has(Feature.CONTROLLER_WORDS);
         if (knowsController && snapshot.controller().node() == node.id()) {
             tip.append(", " + say("active controller, epoch %s", snapshot.controller().epoch()));
         }

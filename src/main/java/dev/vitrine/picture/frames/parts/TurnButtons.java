@@ -52,12 +52,12 @@ public final class TurnButtons {
             }
             return;
         }
-        List<Action> turn = scene.options().turn();
+        List<Action> turn = scene.turn();
         Map<Integer, String> texts = new LinkedHashMap<>();
         double width = -GAP;
         for (int i = 0; i < turn.size(); i++) {
             if (needsOwnButton(turn.get(i), scene, own)) {
-                String text = turn.get(i).button(scene.options().names());
+                String text = turn.get(i).button(scene.names());
                 texts.put(i, text);
                 width += width(drawing, text) + GAP;
             }
@@ -80,13 +80,12 @@ public final class TurnButtons {
     }
 
     public static boolean areDrawn(StageScene scene, OnCards own) {
-        return scene.options().turn().stream()
-                        .anyMatch(action -> needsOwnButton(action, scene, own))
+        return scene.turn().stream().anyMatch(action -> needsOwnButton(action, scene, own))
                 || !ofConsumers(scene, own).isEmpty();
     }
 
     private static List<TurnControl> ofConsumers(StageScene scene, OnCards own) {
-        return TurnControl.of(scene.options(), scene.snapshot()).stream()
+        return scene.turnControls().stream()
                 .filter(control ->
                         own == OnCards.NONE
                                 || (own == OnCards.BROKERS_AND_PRODUCERS && !control.produces()))

@@ -10,7 +10,6 @@ import dev.vitrine.picture.frames.description.DescriptionLayout;
 import dev.vitrine.picture.frames.description.StageDescription;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.RetryTopics;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -148,7 +147,7 @@ public final class FlowLayout implements DrawingSource {
     }
 
     private static StageScene scene(DrawingInput input) {
-        return new StageScene(input.snapshot(), input.nowMs(), StageOptions.EXPLORE, List.of());
+        return StageScene.ofFreePlay(input.snapshot(), input.nowMs());
     }
 
     @Override

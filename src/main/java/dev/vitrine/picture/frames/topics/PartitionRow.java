@@ -21,6 +21,7 @@ import dev.vitrine.picture.logs.OffsetWindow;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.logs.ReplicaRole;
 import dev.vitrine.picture.logs.ReplicaWords;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -116,7 +117,9 @@ final class PartitionRow {
 
     /// The height of the line for notes above the cells; 0 if there is none.
     double wordsHeight(Density density) {
-        return !sheet.isLesson() || !density.hasLineForWords() ? 0 : NOTE_LINE_HEIGHT;
+        return !sheet.scene().has(Feature.NOTES_AT_SMALL_CELLS) || !density.hasLineForWords()
+                ? 0
+                : NOTE_LINE_HEIGHT;
     }
 
     private Subject replica() {
@@ -232,7 +235,7 @@ final class PartitionRow {
             lags(room, top + 2);
         }
         top += lines() * GROUP_LINE;
-        if (sheet.isLesson()) {
+        if (sheet.scene().has(Feature.NOTES_AT_SMALL_CELLS)) {
             sheet.drawing()
                     .sign(
                             row.id("log"),
@@ -266,7 +269,8 @@ final class PartitionRow {
                             Sheet.CARD);
             new GroupRule(sheet.scene(), inOrder.get(i))
                     .lagIn(partition).stream()
-                            .filter(note -> note.isReferenced() || !sheet.isLesson())
+                            .filter(note ->
+                                    note.isReferenced() || sheet.scene().has(Feature.ALL_LAGS))
                             .forEach(note -> sheet.placer().add(note, List.of(line)));
         }
     }

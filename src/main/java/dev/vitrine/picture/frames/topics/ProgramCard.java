@@ -12,6 +12,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.model.projection.snapshot.TopicUse;
 import dev.vitrine.picture.frames.parts.ClientIcon;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -83,7 +84,8 @@ final class ProgramCard {
         }
         if (!program.group().isEmpty() && !program.group().equals(program.title())) {
             fact(say("group %s", sheet.nameOf(program.group())), Colour.MUTED);
-        } else if (group != null && group.members().size() > (!sheet.isLesson() ? 0 : 1)) {
+        } else if (group != null
+                && group.members().size() > (!sheet.scene().has(Feature.SINGLE_READERS) ? 0 : 1)) {
             fact(say("a group of %s {consumer|consumers}", group.members().size()), Colour.MUTED);
         }
         addRead();
@@ -108,7 +110,9 @@ final class ProgramCard {
     private void addRead() {
         List<ClientView> readers =
                 clients.stream().filter(each -> each.consumed() != null).toList();
-        if (sheet.isLesson() && readers.size() > 1 && readers.size() <= READERS_MAX) {
+        if (sheet.scene().has(Feature.SINGLE_READERS)
+                && readers.size() > 1
+                && readers.size() <= READERS_MAX) {
             for (ClientView each : readers) {
                 fact(
                         say("%s has read %s", sheet.nameOf(each.name()), grouped(read(each))),

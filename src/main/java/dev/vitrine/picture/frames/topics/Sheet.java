@@ -101,8 +101,4 @@ record Sheet(
         }
         return "";
     }
-
-    boolean isLesson() {
-        return scene.options().isLesson();
-    }
 }

@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.logs.ReplicaWords;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -146,7 +147,7 @@ final class TopicCard {
         long count = rows.stream().mapToLong(PartitionRow::count).max().orElse(0);
 
         // In a lesson the cells keep their width while records come.
-        return !sheet.isLesson()
+        return !sheet.scene().has(Feature.STEADY_CELLS)
                 ? CellWidths.pitch(sheet.drawing(), records, count, width, density)
                 : Math.clamp(
                         Math.floor(

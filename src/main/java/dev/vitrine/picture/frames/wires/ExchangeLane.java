@@ -86,11 +86,11 @@ final class ExchangeLane {
                         : null;
         this.cells = strip != null && strip.width() <= forCells + BEND ? strip : null;
         this.again = WrappedPill.of(measure, exchange.request(), room);
-        String words = exchange.answer(scene.options());
+        String words = exchange.answer(scene);
         WrappedPill besideBend = WrappedPill.of(measure, words, room - TIP - BEND / 2);
         this.answer =
                 besideBend.isShown() ? besideBend : WrappedPill.of(measure, words, room - TIP);
-        this.barrier = WrappedPill.of(measure, exchange.barrier(scene.options()), room);
+        this.barrier = WrappedPill.of(measure, exchange.barrier(scene), room);
     }
 
     Exchange exchange() {

@@ -13,8 +13,9 @@ import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.wires.LinkPath.Point;
 import dev.vitrine.picture.frames.wires.LinkPaths.Ends;
 import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Replication;
-import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -118,38 +119,38 @@ public record HeldFrames(
 
     /// @param taken the occupied areas of this drawing
     public void draw(
-            DrawingBuilder drawing, DrawingInput input, StageOptions options, TakenPlaces taken) {
+            DrawingBuilder drawing, DrawingInput input, StageScene scene, TakenPlaces taken) {
         FrameTraffic traffic = input.snapshot().traffic();
         List<Swallowed> swallowed =
                 traffic.swallowed().stream()
                         .filter(each -> input.nowMs() - each.atMs() < SWALLOWED_MS)
                         .filter(each ->
-                                !Exchange.isProduce(each.frame())
-                                        || !hasSign(each.frame(), options))
+                                !Exchange.isProduce(each.frame()) || !hasSign(each.frame(), scene))
                         .toList();
         List<Held> waiting =
                 traffic.waiting().stream()
-                        .filter(each -> isShown(each, traffic, options))
-                        .filter(each -> !each.isHeld() || !hasSign(each, options))
+                        .filter(each -> isShown(each, traffic, scene))
+                        .filter(each -> !each.isHeld() || !hasSign(each, scene))
                         .toList();
         if (!waiting.isEmpty() || !swallowed.isEmpty()) {
-            new Layer(drawing, input, waiting, swallowed, options.isLesson(), taken).draw();
+            new Layer(drawing, input, waiting, swallowed, scene.has(Feature.PLAIN_WORDS), taken)
+                    .draw();
         }
     }
 
     /// Whether [LineSigns] shows what happens to a frame.
-    private static boolean hasSign(Held frame, StageOptions options) {
-        return !options.showsInternals() && !frame.client().isEmpty();
+    private static boolean hasSign(Held frame, StageScene scene) {
+        return !scene.has(Feature.EACH_LINK) && !frame.client().isEmpty();
     }
 
     /// Hides frames that wait only because a lesson stops the time while the student reads. That is
     /// no fault, and has no sign.
-    private static boolean isShown(Held frame, FrameTraffic traffic, StageOptions options) {
-        if (options.isLesson() && Replication.isHeldCopy(frame)) {
+    private static boolean isShown(Held frame, FrameTraffic traffic, StageScene scene) {
+        if (scene.has(Feature.BARRIER_WORDS) && Replication.isHeldCopy(frame)) {
             // A barrier at the follower shows this frame already.
             return false;
         }
-        if (!options.isLesson() || !traffic.paused() || !frame.isHeld()) {
+        if (scene.has(Feature.FRAMES_OF_PAUSES) || !traffic.paused() || !frame.isHeld()) {
             return true;
         }
         Links holds = traffic.faults();
@@ -231,7 +232,7 @@ public record HeldFrames(
         private final List<Swallowed> swallowed;
         private final Map<Ends, List<Held>> queues = new LinkedHashMap<>();
         private final LinkPaths paths;
-        private final boolean isLesson;
+        private final boolean hasPlainWords;
         private final TakenPlaces taken;
 
         /// Frames that get no ring on a wire, by the broker at which they wait.
@@ -245,10 +246,10 @@ public record HeldFrames(
                 DrawingInput input,
                 List<Held> waiting,
                 List<Swallowed> swallowed,
-                boolean isLesson,
+                boolean hasPlainWords,
                 TakenPlaces taken) {
             this.taken = taken;
-            this.isLesson = isLesson;
+            this.hasPlainWords = hasPlainWords;
             this.drawing = drawing;
             this.input = input;
             this.traffic = input.snapshot().traffic();
@@ -535,7 +536,7 @@ public record HeldFrames(
             }
             // Lessons avoid the word "message", which a student would take for a record.
             String words =
-                    isLesson
+                    hasPlainWords
                             ? say("%s held up in the network", frames.size())
                             : say("%s held up", messages(frames.size()));
             // The label of the in-sync replicas takes the left half of the same edge.

@@ -1,6 +1,7 @@
 package dev.vitrine.picture.frames.wires;
 
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.Palette;
@@ -23,7 +24,7 @@ public final class LineSigns {
             StageScene scene,
             LinkLines lines,
             TakenPlaces taken) {
-        if (scene.options().showsInternals()) {
+        if (scene.has(Feature.EACH_LINK)) {
             return;
         }
         for (var each : lines.lanes()) {

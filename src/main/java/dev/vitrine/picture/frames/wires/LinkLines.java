@@ -16,6 +16,7 @@ import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.scene.Addresses;
 import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Highlight;
 import dev.vitrine.picture.scene.PartitionUse;
 import dev.vitrine.picture.scene.Pipeline;
@@ -120,7 +121,7 @@ public final class LinkLines implements Routes {
     }
 
     public void draw() {
-        if (!scene.options().showsInternals()) {
+        if (!scene.has(Feature.EACH_LINK)) {
             useWires();
             return;
         }

@@ -13,6 +13,7 @@ import dev.vitrine.picture.frames.cards.BrokerCards;
 import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.parts.ClientPlaces;
 import dev.vitrine.picture.frames.parts.WrappedPill;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
@@ -53,7 +54,7 @@ public record RefusedLines(
     /// moves.
     public static boolean needsRoom(StageScene scene, boolean atLeft) {
         Rights rights = scene.snapshot().rights();
-        if (scene.options().isLesson()
+        if (scene.has(Feature.STEADY_ROOM)
                 && (scene.chapterNeeds().hasRights() || !rights.acls().isEmpty())) {
             return true;
         }

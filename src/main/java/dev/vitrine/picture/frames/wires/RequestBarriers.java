@@ -2,10 +2,8 @@ package dev.vitrine.picture.frames.wires;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.engine.config.QuotaKey;
 import dev.vitrine.engine.event.Event;
-import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.model.projection.snapshot.RequestApi;
@@ -16,6 +14,7 @@ import dev.vitrine.picture.frames.geometry.StageGeometry;
 import dev.vitrine.picture.frames.parts.WrappedPill;
 import dev.vitrine.picture.scene.Durations;
 import dev.vitrine.picture.scene.Exchange;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.PartitionUse;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.scene.StageScene;
@@ -64,23 +63,11 @@ public record RequestBarriers(
     /// Whether to reserve space for a label at a consumer's wire. The space stays for the whole
     /// chapter, or as long as a quota exists, so that no card moves with each pause.
     public static boolean needsRoom(StageScene scene) {
-        return !scene.options().showsInternals()
+        return !scene.has(Feature.EACH_LINK)
                 && (scene.snapshot().throttling().quotas().stream()
                                 .anyMatch(each ->
                                         each.key().equals(QuotaKey.CONSUMER_BYTE_RATE.text()))
-                        || (scene.chapterRefersTo(Sign.THROTTLED) && scene.hasConsumers())
-                        || scene.references().anyMatch(each -> isAtConsumer(each, scene)));
-    }
-
-    private static boolean isAtConsumer(Reference reference, StageScene scene) {
-        return reference.sign() == Sign.BARRIER
-                && Stream.concat(
-                                scene.chapterNeeds().consumers().stream().map(ConsumerPlan::name),
-                                scene.clients().stream()
-                                        .filter(ClientView::consumes)
-                                        .map(ClientView::name))
-                        .anyMatch(
-                                name -> reference.subjects().contains(new Subject.OfClient(name)));
+                        || scene.has(Feature.ROOM_FOR_BARRIERS));
     }
 
     void draw() {
@@ -222,7 +209,7 @@ public record RequestBarriers(
         Shape.Wire first = barrier.wires.getFirst();
         boolean isRepeat =
                 !written.add(ends.node + barrier.text + atLeft)
-                        && !scene.refersTo(new Subject.OfClient(ends.client));
+                        && !scene.details().ofEachBarrier(ends.client);
         Box words = isRepeat ? all : freeLabelBounds(barrier, all).orElse(null);
         if (words != null && !isRepeat) {
             pill.draw(drawing, words, colour, true);
@@ -240,7 +227,7 @@ public record RequestBarriers(
             pill.draw(drawing, onLine, colour, true);
             words = onLine;
         }
-        if (words == null && scene.refersTo(barrier.sign)) {
+        if (words == null && scene.details().ofCallout(barrier.sign)) {
             Box area =
                     new Box(
                             0,

@@ -87,8 +87,7 @@ record ArrowMarks(
     }
 
     private String words(List<Line> lines) {
-        return say(
-                scene.options().names().in(ArrowText.of(lines.stream().map(Line::arrow).toList())));
+        return say(scene.names().in(ArrowText.of(lines.stream().map(Line::arrow).toList())));
     }
 
     /// Messages of one kind share the label of the one in the middle.

@@ -6,6 +6,7 @@ import dev.vitrine.engine.event.AclRule;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Rights;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.MarkRoom;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -67,7 +68,7 @@ public record AclMarks(DrawingBuilder drawing, StageScene scene) {
         AclRule removed = rights.justRemoved();
         if (removed != null
                 && removed.covers(AclRule.TOPIC, id.topic())
-                && scene.options().isLesson()) {
+                && scene.has(Feature.REASONS_FOR_DELETION)) {
             all.add(new Words(say("removed: %s", label(removed)), Colour.WARNING_TEXT));
         }
         for (int i = 0; i < all.size() && width(all.subList(0, i + 1)) <= room; i++) {

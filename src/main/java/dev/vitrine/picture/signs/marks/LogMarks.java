@@ -6,6 +6,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.logs.LogDrawing;
 import dev.vitrine.picture.logs.LogRow;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
@@ -47,9 +48,9 @@ public record LogMarks(
         boolean leads = partition.leader() == row.log().node();
         List<GroupView> groups = leads ? marked : List.of();
         LinesAroundLog lines =
-                new LinesAroundLog(drawn, title, heights, groups, scene.options().names(), placer);
+                new LinesAroundLog(drawn, title, heights, groups, scene.names(), placer);
         if (leads) {
-            OffsetPlaces.draw(scene.options().answers(), lines);
+            OffsetPlaces.draw(scene.answers(), lines);
         }
         new SignRules(scene, contents)
                         .ofReplica(
@@ -59,7 +60,7 @@ public record LogMarks(
                                 note.meaning().isWords()
                                         || !drawnElsewhere.contains(note.meaning().sign()))
                         .filter(note ->
-                                scene.options().isLesson()
+                                !scene.has(Feature.MARKS_OF_ONE_GROUP)
                                         || others.stream().noneMatch(note.meaning()::isAbout))
                         .forEach(lines::add);
         new LogSigns(new Replication(scene, partition), lines, lines.all(!groups.isEmpty())).draw();

@@ -8,6 +8,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.picture.logs.Detail;
 import dev.vitrine.picture.logs.LogDrawing;
 import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
@@ -83,7 +84,7 @@ record LogSigns(Replication replication, LinesAroundLog around, List<Box> lines)
         }
         // With several growing logs the labels would flicker, so the legend explains the line
         // instead.
-        if (scene.options().isLesson()
+        if (scene.has(Feature.SIGNS_AT_EACH_LOG)
                 || (scene.partitions().size() == 1 && scene.details().ofLeader(log().id()))) {
             placer().add(scene.refersTo(Sign.HIGH_WATERMARK), new MarkLines(this)::draw);
         }

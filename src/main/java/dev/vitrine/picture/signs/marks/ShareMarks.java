@@ -160,7 +160,7 @@ record ShareMarks(LinesAroundLog lines, StageScene scene, GroupView group) {
                 at(line + 1, run),
                 state(span).colour(),
                 lines.track().on(),
-                state(span).byWhom(scene.options().names()));
+                state(span).byWhom(scene.names()));
         describe(state(span).sign(), state(span).colour(), top.union(at(line + 1, run)), run);
         if (scene.shows(Sign.DELIVERIES)) {
             Colour colour = span.deliveries() > 1 ? Colour.WARNING_TEXT : Colour.MUTED;

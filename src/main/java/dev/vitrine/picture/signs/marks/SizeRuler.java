@@ -3,12 +3,11 @@ package dev.vitrine.picture.signs.marks;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.picture.logs.OffsetWindow;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.RecordNoun;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -37,9 +36,8 @@ record SizeRuler(LinesAroundLog lines, StageScene scene) {
         ReplicaView log = lines.log().row().log();
         TopicView topic = scene.snapshot().topic(log.id().topic());
         SignMeaning meaning = SignMeaning.of(Sign.SIZE_LIMIT, Colour.WARNING_TEXT, lines.replica());
-        StageOptions options = scene.options();
         if (topic == null
-                || !(options.references().isEmpty() || scene.refersTo(meaning))
+                || !(scene.stepReferences().isEmpty() || scene.refersTo(meaning))
                 || !scene.allows(Sign.SIZE_LIMIT)
                 || !topic.configs().getOrDefault("cleanup.policy", "delete").equals("delete")) {
             return;
@@ -112,7 +110,7 @@ record SizeRuler(LinesAroundLog lines, StageScene scene) {
         String text = say("a segment goes only as a whole");
         double width = lines.drawing().width(text, TextStyle.STRONG);
         Box box = LinesAroundLog.in(line, lines.track().cell(ruler).x() - 2 * END - width, width);
-        if (scene.options().explains(Term.SEGMENT) && lines.take(box)) {
+        if (scene.has(Feature.SEGMENT_WORDS) && lines.take(box)) {
             Paint on = lines.track().on();
             lines.drawing().label(box.x(), box.centreY(), text, TextStyle.STRONG, Colour.TEXT, on);
         }

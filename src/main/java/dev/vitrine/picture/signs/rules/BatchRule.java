@@ -13,6 +13,7 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.logs.StoredBatch;
 import dev.vitrine.picture.scene.BatchSigns;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -127,7 +128,7 @@ final class BatchRule implements SignRule {
 
         Note numbered() {
             ClientView producer = producer();
-            if (!scene.options().explains(Term.IDEMPOTENCE) || !isNumberingTheSubject()) {
+            if (!scene.has(Feature.IDEMPOTENCE_WORDS) || !isNumberingTheSubject()) {
                 boolean isOneOfSeveral =
                         scene.left().stream()
                                         .filter(each ->

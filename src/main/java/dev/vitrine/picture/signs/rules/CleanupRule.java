@@ -7,7 +7,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.logs.LogRow;
 import dev.vitrine.picture.logs.RecordState;
-import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -28,8 +28,8 @@ final class CleanupRule implements SignRule {
     @Override
     public void ofReplica(ShownReplica replica, Notes notes) {
         LogRow row = replica.row();
-        StageOptions options = notes.scene().options();
-        if (row == null || !replica.isLeader() || options.references().isEmpty()) {
+        StageScene scene = notes.scene();
+        if (row == null || !replica.isLeader() || scene.stepReferences().isEmpty()) {
             return;
         }
         List<Cell> cells = replica.cells();

@@ -56,7 +56,7 @@ public record Continuation(long offset, List<String> forms) {
             ReadCells readings, ReadCells.Break last, boolean isCompacted, StageScene scene) {
         String offset = NumberFormats.grouped(readings.began(last));
         String place =
-                scene.options().explains(Term.COMMITTED_OFFSET) && readings.beganAtCommit(last)
+                scene.explains(Term.COMMITTED_OFFSET) && readings.beganAtCommit(last)
                         ? say("committed %s", offset)
                         : offset;
         String name = scene.nameOf(last.after().consumer());

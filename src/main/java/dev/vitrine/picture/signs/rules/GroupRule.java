@@ -5,7 +5,6 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
-import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.GroupProtocol;
 import dev.vitrine.model.projection.snapshot.Observation;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
@@ -13,6 +12,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.scene.ClientColours;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -81,8 +81,7 @@ public record GroupRule(StageScene scene, GroupView group) {
                         Sign.STATE,
                         Colour.WARNING_TEXT,
                         say("rebalancing"))
-                .filter(_ ->
-                        group.state().isRebalancing() && scene.options().explains(Term.REBALANCE));
+                .filter(_ -> group.state().isRebalancing() && scene.has(Feature.REBALANCE_STATE));
     }
 
     /// The note that the group has just rebalanced. In a watched cluster, the age of the last
@@ -119,7 +118,7 @@ public record GroupRule(StageScene scene, GroupView group) {
 
     /// A stage whose menu can change the protocol names it at rest.
     private Optional<Note> quietProtocol() {
-        if (!scene.isExplored()
+        if (!scene.has(Feature.PROTOCOL_AT_REST)
                 || group.members().isEmpty()
                 || !group.hasConsumers()
                 || group.isShared()) {
@@ -175,7 +174,7 @@ public record GroupRule(StageScene scene, GroupView group) {
         Note note;
         if (lag.lag() == Lag.UNKNOWN) {
             note = Note.of("lag" + at, Look.QUIET, SignMeaning.ofWords(Colour.MUTED, about), "–");
-        } else if (lag.committed() > partition.logEnd() && !scene.options().isLesson()) {
+        } else if (lag.committed() > partition.logEnd() && scene.has(Feature.ALL_LAGS)) {
             note =
                     Note.of(
                             "lag" + at,

@@ -17,7 +17,6 @@ import dev.vitrine.picture.scene.KeyedRecords;
 import dev.vitrine.picture.scene.Membership;
 import dev.vitrine.picture.scene.PartitionPicks;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -123,7 +122,7 @@ final class KeyRule implements SignRule {
     private static @Nullable Note order(
             ShownReplica replica, Cell cell, GroupProgress progress, Notes notes) {
         KeyedRecords keyed = new KeyedRecords(notes.scene(), notes.contents());
-        StageOptions options = notes.scene().options();
+        StageScene scene = notes.scene();
         RecordFate record = keyed.in(cell);
         if (record == null || !notes.scene().shows(Sign.KEY_ORDER, replica.id(), cell.offset())) {
             return null;
@@ -132,12 +131,12 @@ final class KeyRule implements SignRule {
         Order order =
                 new Order(
                         notes.contents(),
-                        options.names(),
+                        scene.names(),
                         progress,
-                        isAboutAllKeys(options) ? untilMoved(compared) : compared);
+                        isAboutAllKeys(scene) ? untilMoved(compared) : compared);
         if (!order.spansPartitions()
                 || !order.all.contains(record)
-                || (isAboutAllKeys(options) && !isExample(record, keyed, progress, notes))) {
+                || (isAboutAllKeys(scene) && !isExample(record, keyed, progress, notes))) {
             return null;
         }
         boolean isNewest = order.all.getLast().equals(record);
@@ -170,8 +169,8 @@ final class KeyRule implements SignRule {
         return all.subList(0, end);
     }
 
-    private static boolean isAboutAllKeys(StageOptions options) {
-        return options.references().stream()
+    private static boolean isAboutAllKeys(StageScene scene) {
+        return scene.stepReferences().stream()
                 .anyMatch(each -> each.sign() == Sign.KEY_ORDER && each.offsets() == null);
     }
 
@@ -188,8 +187,7 @@ final class KeyRule implements SignRule {
                                         LinkedHashMap::new,
                                         Collectors.toList()));
         return byKey.values().stream()
-                .map(all ->
-                        new Order(notes.contents(), notes.scene().options().names(), progress, all))
+                .map(all -> new Order(notes.contents(), notes.scene().names(), progress, all))
                 .filter(Order::spansPartitions)
                 .min(Comparator.comparing(order -> order.all.stream().noneMatch(order::isLate)))
                 .filter(order -> order.all.contains(record))

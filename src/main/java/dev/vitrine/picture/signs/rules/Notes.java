@@ -35,7 +35,7 @@ final class Notes {
     }
 
     boolean explains(Term term) {
-        return scene.options().explains(term);
+        return scene.explains(term);
     }
 
     /// Adds a note if the scene shows its sign.

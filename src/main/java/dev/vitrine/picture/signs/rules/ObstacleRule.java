@@ -12,7 +12,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.scene.Exchange;
-import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -37,7 +37,7 @@ final class ObstacleRule {
             String whole = say(denial.message());
             List<String> forms = new ArrayList<>(briefly(denial));
             // In a lesson, the sentence gives the full message.
-            if (!scene.options().isLesson()) {
+            if (!scene.has(Feature.PLAIN_WORDS)) {
                 forms.addFirst(whole);
             }
             notes.add(
@@ -79,26 +79,26 @@ final class ObstacleRule {
 
     /// @param add receives the notes that are shown even without a reference
     private static void exchange(Exchange last, Consumer<Note> add, Notes notes) {
-        StageOptions options = notes.scene().options();
+        StageScene scene = notes.scene();
         Sign barrier = last.kind() == Exchange.Kind.THROTTLED ? Sign.THROTTLED : Sign.BARRIER;
-        if (!last.barrier(options).isEmpty()) {
+        if (!last.barrier(scene).isEmpty()) {
             add.accept(
                     note(
                             last,
                             barrier,
                             last.barrierColour(),
                             Look.FILLED_PILL,
-                            last.barrier(options)));
+                            last.barrier(scene)));
         }
         // The producer never sees a blocked answer, so show it only if a text refers to it.
-        if (!last.answer(options).isEmpty()) {
+        if (!last.answer(scene).isEmpty()) {
             Note answer =
                     note(
                             last,
                             Sign.ANSWER,
                             last.answerColour(),
                             Look.FILLED_PILL,
-                            last.answer(options));
+                            last.answer(scene));
             if (last.kind().stopsAnswer()) {
                 notes.addIfReferenced(answer);
             } else {

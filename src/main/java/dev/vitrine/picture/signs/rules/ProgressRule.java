@@ -16,11 +16,11 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.logs.LogRow;
 import dev.vitrine.picture.logs.RecordState;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.GroupProgress;
 import dev.vitrine.picture.scene.ProgressFinder;
 import dev.vitrine.picture.scene.ReadCells;
 import dev.vitrine.picture.scene.RecordContents;
-import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.SignMeaning;
@@ -67,10 +67,6 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
 
     public GroupProgress progress() {
         return readings.progress();
-    }
-
-    private StageOptions options() {
-        return scene.options();
     }
 
     private TopicPartition id() {
@@ -129,7 +125,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
     private boolean hasFlag() {
         return scene.shows(Sign.COMMITTED)
                 && (scene.snapshot().transactions().isEmpty()
-                        || !scene.isFocused()
+                        || scene.has(Feature.UNNAMED_SIGNS)
                         || isReferenced(Sign.COMMITTED));
     }
 
@@ -137,7 +133,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         long offset = flagOffset();
         boolean isReferenced = isReferenced(Sign.COMMITTED);
         boolean isOneOfSeveral = scene.shownGroups().shown(id()).size() > 1;
-        boolean distracts = offset < 0 && isOneOfSeveral && !options().references().isEmpty();
+        boolean distracts = offset < 0 && isOneOfSeveral && !scene.stepReferences().isEmpty();
         if (!isReferenced && (!hasFlag() || !matters() || distracts)) {
             return Optional.empty();
         }
@@ -153,7 +149,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         List<String> forms =
                 new ArrayList<>(isOneOfSeveral ? List.of(whole, brief) : List.of(brief));
         // During a question the explanation would be the answer.
-        if (isReferenced && progress().committed() >= 0 && !options().answers().isOpen()) {
+        if (isReferenced && progress().committed() >= 0 && !scene.answers().isOpen()) {
             forms.addFirst(explained(forms.getFirst()));
         }
         return Optional.of(
@@ -192,19 +188,19 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
     public Optional<Note> position() {
         long next = readings.next();
         // The mark would point at one of the answers to an open question.
-        boolean isAsked = options().answers().isOpen() && !options().answers().in(id()).isEmpty();
+        boolean isAsked = scene.answers().isOpen() && !scene.answers().in(id()).isEmpty();
         boolean isWanted =
                 matters()
                         && (progress().hasOwner() || !hasFlag())
                         && !isAsked
                         && scene.shows(Sign.POSITION)
-                        && (options().isLesson() || scene.partitions().size() == 1);
+                        && (scene.has(Feature.SIGNS_AT_EACH_LOG) || scene.partitions().size() == 1);
         if (next < 0 || !(isWanted || isReferenced(Sign.POSITION))) {
             return Optional.empty();
         }
         List<String> forms =
                 new ArrayList<>(
-                        options().explains(Term.OFFSET)
+                        scene.explains(Term.OFFSET)
                                 ? List.of(
                                         say("%s reads next: %s", group(), grouped(next)),
                                         say("next: %s", grouped(next)))
@@ -224,7 +220,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         boolean isWanted =
                 scene.refersTo(Sign.CONTINUED)
                         || (scene.shows(Sign.CONTINUED)
-                                && !options().answers().isOpen()
+                                && !scene.answers().isOpen()
                                 && !scene.refersTo(SignTrait.HIDES_CONTINUED)
                                 && !scene.isAboutOtherGroups(progress().group(), id()));
         return Optional.ofNullable(
@@ -261,13 +257,14 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
 
     private boolean hasBrackets() {
         return matters()
-                && (!scene.isFocused() || scene.chapterRefersTo(SignTrait.BRINGS_LAG_BRACKETS));
+                && (scene.has(Feature.UNNAMED_SIGNS)
+                        || scene.chapterRefersTo(SignTrait.BRINGS_LAG_BRACKETS));
     }
 
     /// The bracket at the records that the group has committed, but has not read.
     public Optional<Note> notDone() {
         // During a question the student draws this conclusion, from the flag and the ticks.
-        boolean isAsked = options().answers().isOpen() && !isReferenced(Sign.UNREAD);
+        boolean isAsked = scene.answers().isOpen() && !isReferenced(Sign.UNREAD);
         if (isAsked || !hasBrackets() || !scene.allows(Sign.COMMITTED)) {
             return Optional.empty();
         }
@@ -299,7 +296,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
         }
         boolean isLag =
                 !canCountFrom(unread)
-                        || (committed >= 0 && !options().isLesson() && scene.allows(Sign.LAG))
+                        || (committed >= 0 && scene.has(Feature.ALL_LAGS) && scene.allows(Sign.LAG))
                         || (unread == committed && isReadOutside());
         long from = isLag ? committed : unread;
         if (from < 0) {
@@ -423,7 +420,7 @@ public record ProgressRule(StageScene scene, LogRow row, ReadCells readings) {
     /// The note with the time to which the step has reset the group. The time comes from the step's
     /// action, because the brokers learn only the offset.
     public Optional<Note> resetTime() {
-        for (Action action : options().actions()) {
+        for (Action action : scene.actions()) {
             if (action instanceof Action.SetOffsets(var offsets)
                     && offsets.group().equals(progress().group().name())
                     && offsets.topic().equals(id().topic())

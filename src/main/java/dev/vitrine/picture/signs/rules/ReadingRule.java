@@ -17,6 +17,7 @@ import dev.vitrine.picture.logs.Cell;
 import dev.vitrine.picture.logs.RecordState;
 import dev.vitrine.picture.logs.RecordText;
 import dev.vitrine.picture.scene.CellRun;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.GroupProgress;
 import dev.vitrine.picture.scene.KeyedRecords;
 import dev.vitrine.picture.scene.ProgressFinder;
@@ -275,7 +276,7 @@ final class ReadingRule implements SignRule {
     /// the step refers only to other signs.
     private static String[] failures(List<ClientView> failed, Cell cell, StageScene scene) {
         int consumers = failed.size();
-        if (scene.isFocused() && !scene.refersTo(Sign.FAILURE)) {
+        if (!scene.has(Feature.UNNAMED_SIGNS) && !scene.refersTo(Sign.FAILURE)) {
             return new String[] {say("failed")};
         }
         String value = RecordText.withoutFilling(Objects.requireNonNull(cell.record()));

@@ -31,7 +31,7 @@ final class RecordRule implements SignRule {
                 .forEach(notes::addAnyway);
         frameReferencedRecords(replica, notes);
         boolean isBrokerNamed =
-                notes.scene().options().references().stream()
+                notes.scene().stepReferences().stream()
                         .anyMatch(each ->
                                 each.sign() == Sign.VALUE
                                         && each.subjects()
@@ -64,7 +64,7 @@ final class RecordRule implements SignRule {
                         "");
         // A text may also mean the records of a follower, or of a former leader.
         List<Cell> cells = replica.all().stream().filter(cell -> cell.ghost() == null).toList();
-        List<Reference> all = notes.scene().options().references();
+        List<Reference> all = notes.scene().stepReferences();
         // An explanation of a result replaces the sentence before it, so only its references count.
         boolean isResult = all.stream().anyMatch(Reference::isResult);
         for (Reference each : all) {

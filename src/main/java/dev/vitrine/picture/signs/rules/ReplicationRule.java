@@ -10,6 +10,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
@@ -169,9 +170,9 @@ final class ReplicationRule implements SignRule {
             notes.addAnyway(replica.note("leaving", listed, Look.PILL, say("leaving")));
         }
         boolean isAboutOrder =
-                scene.isFocused()
+                !scene.has(Feature.UNNAMED_SIGNS)
                         ? scene.refersTo(listed) && !replica.replication().hasRacks()
-                        : scene.options().isLesson() && scene.partitions().size() == 1;
+                        : scene.has(Feature.SIGNS_AT_EACH_LOG) && scene.partitions().size() == 1;
         if (partition.preferredLeader() == replica.node()
                 && partition.replicas().size() > 1
                 && notes.explains(Term.PREFERRED_LEADER)

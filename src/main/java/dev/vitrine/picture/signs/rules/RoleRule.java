@@ -7,6 +7,7 @@ import dev.vitrine.lesson.SignTrait;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
@@ -150,7 +151,7 @@ public record RoleRule(Replication replication) {
             return new String[] {say("ISR not certain"), "?"};
         }
         // Without a majority of controllers, a dead broker cannot be removed from the ISR.
-        if (scene().lacksMajority() && !scene().options().isLesson()) {
+        if (scene().lacksMajority() && !scene().has(Feature.PLAIN_WORDS)) {
             return new String[] {say("ISR out of date"), say("outdated"), "?"};
         }
         String brief = inSync + "/" + all;

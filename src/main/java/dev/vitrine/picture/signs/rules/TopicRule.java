@@ -25,9 +25,7 @@ final class TopicRule implements SignRule {
     public void ofReplica(ShownReplica replica, Notes notes) {
         StageScene scene = notes.scene();
         TopicView topic = scene.snapshot().topic(replica.id().topic());
-        if (topic == null
-                || !replica.standsForPartition()
-                || scene.options().references().isEmpty()) {
+        if (topic == null || !replica.standsForPartition() || scene.stepReferences().isEmpty()) {
             return;
         }
         if (replica.id().partition() == 0) {

@@ -10,6 +10,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Produced;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
 import dev.vitrine.picture.shapes.Colour;
@@ -73,7 +74,7 @@ public final class UsualAnswer {
                         isStored ? say("OK") : text);
         return Optional.of(scene.marked(note))
                 .filter(it ->
-                        (waits || it.isReferenced() || !scene.isFocused())
+                        (waits || it.isReferenced() || scene.has(Feature.UNNAMED_SIGNS))
                                 && !scene.isOnItsWay(producer.name()));
     }
 

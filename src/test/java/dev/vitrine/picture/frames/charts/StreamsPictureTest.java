@@ -16,6 +16,7 @@ import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.gallery.Exhibit;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StepNeeds;
+import dev.vitrine.picture.scene.StreamsProgram;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.Paint;
@@ -100,9 +101,9 @@ class StreamsPictureTest {
 
     @Test
     void replacesTheBrokersOnlyWhileAStepRefersToIt() {
-        assertThat(StreamsPicture.wanted(options(Sign.CHANGELOG, ALL), restored))
-                .contains(new StreamsPicture.Program("counter", "counter", "orders", true));
-        assertThat(StreamsPicture.wanted(options(Sign.TABLE, ALL), restored)).isEmpty();
+        assertThat(StreamsProgram.wanted(options(Sign.CHANGELOG, ALL), restored))
+                .contains(new StreamsProgram("counter", "counter", "orders", true));
+        assertThat(StreamsProgram.wanted(options(Sign.TABLE, ALL), restored)).isEmpty();
     }
 
     @Test
@@ -110,8 +111,8 @@ class StreamsPictureTest {
         StageOptions own = options(Sign.CHANGELOG, ALL, new Action.CrashClient("counter"));
         StageOptions other = options(Sign.CHANGELOG, ALL, new Action.CrashClient("shop"));
 
-        assertThat(StreamsPicture.wanted(own, restored)).isPresent();
-        assertThat(StreamsPicture.wanted(other, restored)).isEmpty();
+        assertThat(StreamsProgram.wanted(own, restored)).isPresent();
+        assertThat(StreamsProgram.wanted(other, restored)).isEmpty();
     }
 
     @Test
