@@ -25,7 +25,9 @@ export function findMisfits (page, lesson) {
     /** @param {Element} element */
     const isOnScreen = element => {
       const { left, top, right, bottom, height } = element.getBoundingClientRect()
-      return height >= 8 && left >= -1 && top >= -4 && right <= innerWidth + 1 && bottom <= innerHeight + 4
+      const view = shown('#scroller')[0].getBoundingClientRect()
+      // Of a tall thing, such as a broker's column, the top is enough.
+      return height >= 8 && left >= -1 && right <= innerWidth + 1 && top >= view.top - 4 && Math.min(bottom, top + 40) <= view.bottom + 4
     }
     /** @type {string[]} */
     const defects = []
@@ -42,19 +44,23 @@ export function findMisfits (page, lesson) {
       }
       const over = Math.round(Math.max(...parts.map(each => each.bottom)) - innerHeight)
       if (over > 1) defects.push(`${name}: ${over} pixels are below the screen`)
-      for (const fold of shown('#strips button')) {
-        const [above, within, below] = [fold.previousElementSibling, fold, fold.nextElementSibling].map(strip => [...strip?.querySelectorAll('rect') ?? []].map(each => each.outerHTML))
-        if (above.some(frame => below.includes(frame) && !within.includes(frame))) defects.push(`${name}: a fold cuts through a frame`)
-      }
       const stripEnd = shown('#strip')[0].getBoundingClientRect().bottom
       if (shown('#program, .code-note').some(each => each.getBoundingClientRect().bottom > stripEnd + 1)) {
         defects.push(`${name}: the sentence or the frame of the code is cut off`)
       }
       // The code and a challenge's task are lists, which scroll and name more than a screen holds.
       if (shown('#program, #text .columns').length === 0) {
+        /** @param {string} phrase */
+        const isInView = phrase => shown(`#spots [data-phrase="${phrase}"]`).some(isOnScreen)
+        const turn = shown('#spots [data-turn]')
+        if (turn.length > 0 ? !turn.some(isOnScreen) : named.length > 0 && !named.some(isInView)) {
+          defects.push(`${name}: the picture has not scrolled to what the step is about`)
+        }
         for (const phrase of new Set(named)) {
-          const rings = shown(`#spots [data-phrase="${phrase}"]`)
-          if (!rings.some(isOnScreen)) defects.push(`${name}: "${document.querySelector(`#text [data-phrase="${phrase}"]`)?.textContent ?? phrase}" is not on the screen`)
+          const words = document.querySelector(`#text [data-phrase="${phrase}"]`)
+          // Two things may be further apart than the screen is high. A tap on a phrase scrolls to its thing.
+          if (!isInView(phrase)) words?.dispatchEvent(new PointerEvent('pointerover', { bubbles: true }))
+          if (!isInView(phrase)) defects.push(`${name}: "${words?.textContent ?? phrase}" does not come into view`)
         }
       }
       if (shown('.term').some(each => getComputedStyle(each).textDecorationLine !== 'underline')) defects.push(`${name}: a term is not underlined`)

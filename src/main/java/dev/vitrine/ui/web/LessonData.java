@@ -42,9 +42,14 @@ record LessonData(
             Map<String, View> views) {}
 
     /// @param caption its number in [PageCaptions]
-    /// @param bands of the phase that begins with this shot; null if none begins
+    /// @param bands of the part of the movement that begins with this shot; null if none begins
+    /// @param focus what changes in that part; null like `bands`
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Shot(int frame, int caption, @Nullable List<Bands.Band> bands) {}
+    record Shot(
+            int frame,
+            int caption,
+            @Nullable List<Bands.Band> bands,
+            @Nullable List<Bands.Band> focus) {}
 
     /// @param wide null while a diagnosis hides the stage, like `narrow`
     /// @param text HTML
@@ -52,7 +57,7 @@ record LessonData(
             @Nullable Picture wide, @Nullable Picture narrow, String text, List<String> inWords) {}
 
     /// @param spots HTML
-    record Picture(int frame, String spots, List<Bands.Band> bands) {}
+    record Picture(int frame, String spots, List<Bands.Band> bands, List<Bands.Band> focus) {}
 
     /// @param choices empty if the answer is a number
     /// @param because the right answer as text

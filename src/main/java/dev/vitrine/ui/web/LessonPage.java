@@ -39,7 +39,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Collects the moments of a lesson from the model of its window, and writes them as a web page.
 /// Only one thread at a time may use it.
@@ -245,15 +244,21 @@ public final class LessonPage {
 
     private Picture picture(int frame, Drawing drawing, List<Box> closeUps) {
         List<ReferencedElements> named = named(drawing);
-        List<List<DrawnElement>> needed =
-                Stream.concat(
-                                named.stream().map(ReferencedElements::elements),
-                                drawing.elements().stream().filter(Pulsing::isOfTurn).map(List::of))
-                        .toList();
+        List<List<DrawnElement>> elements =
+                named.stream().map(ReferencedElements::elements).toList();
+        Bands bands = new Bands();
+        bands.add(drawing);
+        closeUps.forEach(bands::add);
+        elements.stream()
+                .flatMap(List::stream)
+                .map(DrawnElement::bounds)
+                .filter(Bands::isSmall)
+                .forEach(bands::add);
         return new Picture(
                 frame,
                 StageSpots.of(drawing, named, model.questionProperty().get()),
-                Bands.of(drawing, closeUps, needed, lesson.sideBySide() != null));
+                bands.all(),
+                Focus.ofStep(drawing, elements));
     }
 
     private String button() {

@@ -6,6 +6,8 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.ui.film.Caption;
 import dev.vitrine.ui.web.LessonData.Shot;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,13 +25,16 @@ final class Movement {
     private Caption caption = Caption.NONE;
     private int equalFrames;
 
-    /// The last drawing before the first phase.
-    private Drawing calm = Drawing.EMPTY;
+    /// The index of the first shot of the newest part: a phase, or all that comes before the first.
+    private int partStart;
 
-    /// The index of the first shot of the newest phase; -1 before the first.
-    private int phaseStart = -1;
+    /// The content of all drawings of that part, so that no shortened gap has a label.
+    private Bands bands = new Bands();
 
-    /// Two drawings of that phase: with its message half way, and at its end.
+    /// The drawing before that part; null before the first drawing.
+    private @Nullable Drawing calm;
+
+    /// Two drawings of that part: with a phase's message half way, and at its end.
     private Drawing lead = Drawing.EMPTY;
 
     private Drawing result = Drawing.EMPTY;
@@ -44,18 +49,14 @@ final class Movement {
         Caption before = caption;
         caption = caption.then(frame);
         if (caption.episode() != before.episode() || caption.current() != before.current()) {
-            endPhase();
-            phaseStart = shots.size();
-            lead = Drawing.EMPTY;
+            endPart();
         }
         ShownPhase phase = frame.phase();
-        if (phaseStart < 0) {
-            calm = drawing;
-        } else if (phase != null) {
-            lead = phase.sent() <= HALF_WAY ? drawing : lead;
-            result = drawing;
-        }
-        Shot shot = new Shot(frames.add(drawing), captions.add(caption), null);
+        calm = calm == null ? drawing : calm;
+        lead = phase != null && phase.sent() <= HALF_WAY ? drawing : lead;
+        result = drawing;
+        bands.add(drawing);
+        Shot shot = new Shot(frames.add(drawing), captions.add(caption), null, null);
         // A phase keeps its time, so that its sentence can be read.
         boolean isIdle = phase == null && !shots.isEmpty() && shots.getLast().equals(shot);
         equalFrames = isIdle ? equalFrames + 1 : 0;
@@ -64,18 +65,26 @@ final class Movement {
         }
     }
 
-    private void endPhase() {
-        if (phaseStart >= 0) {
-            Shot first = shots.get(phaseStart);
+    private void endPart() {
+        if (calm != null && partStart < shots.size()) {
+            Shot first = shots.get(partStart);
             shots.set(
-                    phaseStart,
-                    new Shot(first.frame(), first.caption(), Bands.ofPhase(calm, lead, result)));
+                    partStart,
+                    new Shot(
+                            first.frame(),
+                            first.caption(),
+                            bands.all(),
+                            Focus.ofChanges(calm, lead, result)));
+            partStart = shots.size();
+            bands = new Bands();
+            calm = result;
+            lead = Drawing.EMPTY;
         }
     }
 
     /// Call it after the last frame.
     List<Shot> shots() {
-        endPhase();
+        endPart();
         return shots;
     }
 }

@@ -136,7 +136,7 @@ public final class PageFrames {
                 "group",
                 "aria-label",
                 say("The stage"));
-        html.open("div", "id", "stage", "data-folded", say("Show the whole picture"));
+        html.open("div", "id", "stage");
 
         html.empty("div", "id", "strips").empty("div", "id", "spots").close("div").close("div");
         html.empty(

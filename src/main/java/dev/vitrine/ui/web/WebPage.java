@@ -22,7 +22,7 @@ public final class WebPage {
     private static final List<String> SCRIPTS =
             List.of(
                     "dom.js",
-                    "fold.js",
+                    "gaps.js",
                     "speech.js",
                     "shapes.js",
                     "stage.js",

@@ -21,7 +21,7 @@ export function startFront (lesson, stage, captions) {
     stage.stop()
     captions.use([])
     byId('screen').className = wideScreen.matches ? 'wide' : 'narrow'
-    if (picture) stage.show(picture)
+    if (picture) stage.show(picture, [])
   }
 
   /**

@@ -73,6 +73,7 @@ export class Lesson {
     byId('player').onpointerover = event => this.#light(dataAt(event, 'phrase') ?? all('#text [data-phrase]:focus-within')[0]?.dataset.phrase)
     byId('text').addEventListener('click', clickInCode)
     byId('text').addEventListener('focusin', event => this.#light(dataAt(event, 'phrase')))
+    for (const type of ['pointerover', 'focusin']) byId('text').addEventListener(type, event => this.stage.reveal(dataAt(event, 'phrase')))
     addEventListener('keydown', event => this.#onKey(event))
     addEventListener('popstate', () => this.#followAddress())
     wideScreen.onchange = () => this.#enter(this.#at, false)
@@ -392,7 +393,7 @@ export class Lesson {
   #paintView () {
     const { wide, narrow } = this.#view
     const picture = this.#isWide ? wide : narrow
-    if (picture && !this.#isOver) this.stage.show(picture)
+    if (picture && !this.#isOver) this.stage.show(picture, this.#shots)
     if (this.#at === OPENING) byId('spots').replaceChildren()
   }
 

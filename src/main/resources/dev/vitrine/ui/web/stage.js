@@ -1,17 +1,11 @@
 // Paints frames, and plays them one after the other.
 import { all, byId, element, unpack } from './dom.js'
-import { fold, placeOf, sizeOf } from './fold.js'
+import { placeOf, scrollTo, shorten, sizeOf } from './gaps.js'
 import { openShapes } from './shapes.js'
 import { changeInWords } from './speech.js'
 
 const SVG = 'http://www.w3.org/2000/svg'
 const FRAME_MS = 40
-
-// A shape that reaches further out of a fold is a frame or a wire. The fold draws it, so that it stays whole.
-const REACH = 6
-
-// A shape that begins this near the end of a fold is the wire of the next row.
-const LANE = 10
 
 // A hidden tab gets no frames. It then goes on where it was.
 const JUMP_MS_MAX = 500
@@ -20,14 +14,11 @@ const JUMP_MS_MAX = 500
 const SCALE_MIN = 12 / 11
 const SCALE_MAX = 1.5
 
-// A phase may be this much smaller, if then none of its parts has to be folded.
+// A phase may be this much smaller, if then it needs no scrolling.
 const PHASE_SHARE_MIN = 0.85
 
 // On a higher screen the drawing is larger.
 const SCREEN_HEIGHT = 640
-
-// Of a picture whose text names nothing, in pixels of the screen.
-const HEIGHT_MIN = 90
 
 // The wide drawing of PageFormat.java has room here, with its text below it.
 export const wideScreen = matchMedia('(min-width: 1260px) and (min-height: 560px)')
@@ -43,18 +34,30 @@ export class Stage {
   // Whether the bands are those of a phase.
   #isPhase = false
 
-  // Whether the student has asked for what is folded.
-  #isWhole = false
-
   /**
-   * Null for a drawing that is never folded, and that a narrow screen can move sideways.
+   * Null for a drawing whose gaps keep their height, and that a narrow screen can move sideways.
    * @type {Band[] | null}
    */
   #bands = null
 
   /**
+   * The bands of the last picture at rest, and the first shot of the part that moves now.
+   * @type {Band[]}
+   */
+  #atRest = []
+
+  /** @type {Shot | undefined} */
+  #part
+
+  /**
+   * What must be in view, the most important first.
+   * @type {Band[]}
+   */
+  #focus = []
+
+  /**
    * The strips on the screen, each with its shapes by their numbers.
-   * @type {{ node: Element, from: number, to: number, isFolded: boolean, painted: Map<number, Element> }[]}
+   * @type {{ node: Element, from: number, to: number, painted: Map<number, Element> }[]}
    */
   #strips = []
 
@@ -79,21 +82,18 @@ export class Stage {
     this.shapes = shapes
     this.frames = frames
     new ResizeObserver(() => requestAnimationFrame(() => this.#arrange())).observe(byId('scroller'))
-    byId('strips').onclick = event => {
-      if (!(event.target instanceof HTMLButtonElement)) return
-      this.#isWhole = true
-      this.#arrange()
-      byId('scroller').focus({ preventScroll: true })
-    }
+    byId('scroller').onscroll = () => this.#markEdges()
   }
 
   /**
-   * Shows a picture at rest. A movement that follows keeps its strips, up to its first phase.
+   * Shows a picture at rest.
    * @param {Picture} picture
+   * @param {Shot[]} shots the movement that leads to it
    */
-  show (picture) {
-    if (picture.bands !== this.#bands) this.#isWhole = false
-    this.#bands = picture.bands
+  show (picture, shots) {
+    this.#bands = this.#atRest = picture.bands
+    this.#focus = [...picture.focus, ...shots.toReversed().flatMap(each => each.focus ?? [])]
+    this.#part = undefined
     this.#isPhase = false
     byId('spots').innerHTML = picture.spots
     byId('spots').hidden = false
@@ -103,18 +103,46 @@ export class Stage {
   }
 
   /**
-   * Shows a frame of a lesson's movement. Each phase has strips of its own.
+   * Shows a frame of a lesson's movement. Each part of it has strips of its own.
    * @param {Shot[]} shots
    * @param {number} place
    */
   move (shots, place) {
-    const bands = shots.findLast((each, index) => index <= place && each.bands)?.bands ?? this.#bands
+    const part = shots.findLast((each, index) => index <= place && each.bands)
     byId('spots').hidden = true
     this.paint(shots[place])
-    if (bands === this.#bands) return
-    this.#bands = bands
-    this.#isPhase = true
+    if (!part?.bands || part === this.#part) return
+    this.#part = part
+    this.#isPhase = part !== shots[0]
+    this.#bands = this.#isPhase ? part.bands : [...this.#atRest, ...part.bands]
+    this.#focus = part.focus ?? []
+    this.#height = Math.max(this.#height, ...part.bands.map(band => band.to))
     this.#arrange()
+  }
+
+  /**
+   * Scrolls to the things that a phrase names.
+   * @param {string | undefined} phrase
+   */
+  reveal (phrase) {
+    const rings = all(`#spots [data-phrase="${phrase}"]`)
+    this.#scroll(rings.map(ring => ({ from: ring.offsetTop, to: ring.offsetTop + ring.offsetHeight })))
+  }
+
+  /** @param {Band[]} wanted in pixels of the screen */
+  #scroll (wanted) {
+    const scroller = byId('scroller')
+    if (wanted.length > 0) {
+      scroller.scroll({ top: scrollTo(wanted, scroller.clientHeight, scroller.scrollTop), behavior: reducedMotion.matches ? 'instant' : 'smooth' })
+    }
+    this.#markEdges()
+  }
+
+  // A shadow at an edge says that the picture goes on there.
+  #markEdges () {
+    const { scrollTop, scrollHeight, clientHeight } = byId('scroller')
+    byId('pictures').classList.toggle('more-above', scrollTop > 1)
+    byId('pictures').classList.toggle('more-below', scrollTop + clientHeight < scrollHeight - 1)
   }
 
   // Cuts the drawing into strips that fit its room, and puts the spots on them.
@@ -122,13 +150,13 @@ export class Stage {
     const scroller = byId('scroller')
     if (this.#width === 0 || scroller.clientWidth === 0) return
     const wanted = Math.min(SCALE_MAX, Math.max(SCALE_MIN, innerHeight / SCREEN_HEIGHT), scroller.clientWidth / this.#width)
-    const whole = (this.#bands ?? [{ from: 0, to: this.#height }]).map(band => ({ ...band, rank: 0 }))
-    const bands = this.#bands && !this.#isWhole ? this.#bands : whole
-    const fitting = (scroller.clientHeight - 1) / sizeOf(fold(whole, this.#height, 0))
+    const bands = this.#bands ?? [{ from: 0, to: this.#height }]
+    const least = sizeOf(shorten(bands, this.#height, 0))
+    const fitting = (scroller.clientHeight - 1) / least
     const shrinks = this.#isPhase && fitting < wanted && fitting >= wanted * PHASE_SHARE_MIN
     const scale = shrinks ? fitting : this.#bands ? wanted : Math.max(SCALE_MIN, wanted)
-    scroller.style.setProperty('--needed', `${Math.max(HEIGHT_MIN, Math.ceil(sizeOf(fold(bands, this.#height, 0)) * scale))}px`)
-    const strips = fold(bands, this.#height, scroller.clientHeight / scale)
+    scroller.style.setProperty('--whole', `${Math.ceil(least * scale)}px`)
+    const strips = shorten(bands, this.#height, (scroller.clientHeight - 1) / scale)
     /** @param {number} y */
     const top = y => Math.round(placeOf(strips, y) * scale)
     const stage = byId('stage')
@@ -137,7 +165,7 @@ export class Stage {
     stage.dataset.scale = String(scale)
 
     /** @param {Strip} strip */
-    const isShortened = strip => strip.isFolded || Math.abs(strip.to - strip.from - strip.size) > 0.01
+    const isShortened = strip => Math.abs(strip.to - strip.from - strip.size) > 0.01
     // Strips of full height need no cut between them.
     const cuts = strips.filter((strip, i) => i === 0 || isShortened(strip) || isShortened(strips[i - 1]))
     this.#strips = []
@@ -148,20 +176,16 @@ export class Stage {
       node.setAttribute('viewBox', `0 ${strip.from} ${this.#width} ${to - strip.from}`)
       node.setAttribute('preserveAspectRatio', 'none')
       node.setAttribute('aria-hidden', 'true')
-      this.#strips.push({ node, from: strip.from, to, isFolded: strip.isFolded, painted: new Map() })
-      if (!strip.isFolded) return node
-      const button = element('button', '')
-      button.title = stage.dataset.folded ?? ''
-      button.append(node)
-      return button
+      this.#strips.push({ node, from: strip.from, to, painted: new Map() })
+      return node
     }))
     this.#fill()
     for (const spot of all('#spots > *')) {
       const [left, from, right, to] = (spot.dataset.box ?? '').split(' ').map(Number)
       const [x, end] = [Math.max(0, left), Math.min(this.#width, right)]
       Object.assign(spot.style, { left: `${x * scale}px`, width: `${(end - x) * scale}px`, top: `${top(from)}px`, height: `${top(to) - top(from)}px` })
-      spot.hidden = strips.some(strip => strip.isFolded && strip.from <= from + 2 && to - 2 <= strip.to)
     }
+    this.#scroll(this.#focus.map(({ from, to }) => ({ from: top(from), to: top(to) })))
   }
 
   /** @param {{ frame: number }} shot */
@@ -180,15 +204,12 @@ export class Stage {
 
   // Shapes that stay are not touched, so the browser paints little.
   #fill () {
-    const folds = this.#strips.filter(strip => strip.isFolded)
     for (const strip of this.#strips) {
       const before = strip.painted
       strip.painted = new Map()
       const wanted = this.#numbers.filter(number => {
         const [from, to] = this.#svg(number).height
-        // A folded shape must not leave its edge in the next strip.
-        const home = strip.isFolded ? strip : folds.find(each => each.from < (from + to) / 2 && (from + to) / 2 < each.to)
-        return from < strip.to && to > strip.from && (!home || from < home.from - REACH || to > home.to + REACH || from > home.to - LANE)
+        return from < strip.to && to > strip.from
       }).map(number => {
         const node = before.get(number) ?? Object.assign(document.createElementNS(SVG, 'g'), { innerHTML: this.#svg(number).markup })
         before.delete(number)

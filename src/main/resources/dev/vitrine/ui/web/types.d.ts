@@ -6,16 +6,16 @@ interface Svg { height: number[], markup: string }
 
 interface Caption { text: string, more: string, episode: number, phases: string[], current: number }
 
-interface Shot { frame: number, caption: number, bands?: Band[] }
+interface Shot { frame: number, caption: number, bands?: Band[], focus?: Band[] }
 
 interface RunShot extends Shot { time: string, inWords: string[] | null }
 
-interface Band { from: number, to: number, rank: number }
+interface Band { from: number, to: number }
 
 // A part of a drawing's height, and the size at which it is shown. Only the script has these.
-interface Strip { from: number, to: number, size: number, isFolded: boolean }
+interface Strip { from: number, to: number, size: number }
 
-interface Picture { frame: number, spots: string, bands: Band[] }
+interface Picture { frame: number, spots: string, bands: Band[], focus: Band[] }
 
 interface View { wide: Picture | null, narrow: Picture | null, text: string, inWords: string[] }
 
