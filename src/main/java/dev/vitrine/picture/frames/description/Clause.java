@@ -61,6 +61,16 @@ record Clause(
         return about.stream().flatMap(ReferencedRows::partitionOf).distinct().toList();
     }
 
+    /// A rack is drawn once around its brokers, and the line of each broker names it.
+    Stream<Clause> forEachBroker() {
+        return sign == Sign.RACK
+                        && about.stream().allMatch(Subject.OfNode.class::isInstance)
+                        && about.size() > 1
+                ? about.stream()
+                        .map(node -> new Clause(List.of(node), sign, text, offsets, staysApart))
+                : Stream.of(this);
+    }
+
     Clause withText(String other) {
         return new Clause(about, sign, other, offsets, staysApart);
     }

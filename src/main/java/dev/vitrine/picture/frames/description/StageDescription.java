@@ -77,6 +77,7 @@ public final class StageDescription {
                         .flatMap(topic -> topic.partitions().stream());
         this.partitions = Stream.concat(scene.partitions().stream(), more).toList();
         words.clauses().stream()
+                .flatMap(Clause::forEachBroker)
                 .map(names::complete)
                 .filter(each -> each.text().codePoints().anyMatch(Character::isLetterOrDigit))
                 // In a lesson, a note without a subject marks an answer. Skip it, because the
