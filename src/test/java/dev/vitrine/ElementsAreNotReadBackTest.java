@@ -49,6 +49,7 @@ final class ElementsAreNotReadBackTest {
                     Map.entry("CardBadge id", "gives it to its note"),
                     Map.entry("GroupColumns id", "counts the cards of a member"),
                     Map.entry("LayoutFaults id", "shows it"),
+                    Map.entry("GridMeasure text", "finds the label that shows a part of it"),
                     Map.entry("StageMeasure id", "finds the same element in the picture before"),
                     Map.entry(
                             "StageMeasure text",

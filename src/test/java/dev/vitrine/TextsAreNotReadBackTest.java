@@ -69,6 +69,9 @@ final class TextsAreNotReadBackTest {
                             "the value of cleanup.policy"),
                     Map.entry("picture.scene.ClientTraffic", "Kafka's name of an error"),
                     Map.entry("picture.frames.parts.Handle", "the id of an offer"),
+                    Map.entry("picture.frames.grid.MemberNames", "a client id, to break it"),
+                    Map.entry("picture.signs.GridMeasure", "a shortened name"),
+                    Map.entry("picture.shapes.ShapeKey", "its own id"),
                     Map.entry("ui.model.NewsLessons", "Kafka's names of errors"),
                     Map.entry("ui.model.StartingPoint", "its lists of names and dishes"),
                     Map.entry(

@@ -6,6 +6,7 @@ import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.ScaledView;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.panel.CollapsiblePane;
 import dev.vitrine.ui.panel.Drawer;
@@ -57,6 +58,7 @@ final class Panels {
     private final Appearance appearance;
     private final ObservableBooleanValue hasLesson;
     private final DrawingView stage;
+    private final ScaledView scaledStage;
     private final InspectorPanel inspector;
     private final RecordBrowser records;
     private final Drawer drawer;
@@ -94,7 +96,8 @@ final class Panels {
         this.records = records;
         stage = view.stage();
         stage.setId("stage");
-        stage.setMinSize(STAGE_WIDTH_MIN, 0);
+        scaledStage = view.scaledStage();
+        scaledStage.setMinSize(STAGE_WIDTH_MIN, 0);
         drawer = tabs.drawer();
         metrics = new MetricRow(tabs::askWhy, () -> tabs.open("charts"));
         metrics.setVisible(preferences.isOpen(METRICS));
@@ -253,7 +256,7 @@ final class Panels {
 
     private void applyStyle(Appearance.Style style) {
         stage.setTheme(style.theme());
-        stage.setResolution(style.factor());
+        scaledStage.setResolution(style.factor());
         stage.setTravelMs(style.still() ? 0 : DrawingView.TRAVEL_MS);
         drawer.setTheme(style.theme());
         drawer.view().setResolution(style.factor());

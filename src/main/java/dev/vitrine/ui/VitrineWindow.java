@@ -95,7 +95,7 @@ public final class VitrineWindow implements AutoCloseable {
     private final LessonModel lesson = new LessonModel();
     final RunView view = new RunView(commands);
     final TopBar bar = new TopBar();
-    final Notifications notifications = new Notifications(view.stage());
+    final Notifications notifications = new Notifications(view.scaledStage());
     final CurrentSession current = new CurrentSession(commands, notifications, view.travel());
     private final FaultActions faults = new FaultActions(current);
     private final AddActions adding = new AddActions(current, notifications);

@@ -73,7 +73,7 @@ public final class GridStage implements Arrangement {
     private static final double HEIGHT_MIN = 220;
 
     /// The minimum height of the grid on a narrow stage, which scrolls as a whole.
-    private static final double NARROW_HEIGHT = 560;
+    private static final double NARROW_HEIGHT = 720;
 
     private static final double PRODUCERS_SHARE = 0.135;
     private static final double PRODUCERS_MIN = 124;
@@ -363,6 +363,8 @@ public final class GridStage implements Arrangement {
         double right = Math.min(end, line.right() + MORE_WIDTH);
         double left = Math.max(0, Math.min(line.x(), right - LEGEND_MIN));
         Box legend = new Box(left, line.y(), right - left, LAST_LINE);
+        // The labels of an episode take the line of the legend.
+        boolean hasLegend = !scene.episode().isShown();
         if (scene.has(Feature.TURN_BUTTONS) && !frame.scrolls()) {
             TurnButtons.draw(
                     drawing, scene, buttons(), line.union(noteLine()).union(readersLine()));
@@ -372,9 +374,9 @@ public final class GridStage implements Arrangement {
                     drawing, scene, buttons(), new Box(x, line.y(), line.right() - x, LAST_LINE));
         } else if (frame.scrolls()) {
             scrollButtons(drawing, line);
-        } else if (level() == ZoomLevel.MATRIX) {
+        } else if (hasLegend && level() == ZoomLevel.MATRIX) {
             new Legend(drawing, palette, legend).ofReplicas();
-        } else if (scene.details().ofStage()) {
+        } else if (hasLegend && scene.details().ofStage()) {
             new Legend(drawing, palette, legend).ofLogs();
         }
         List<StageButton.Hidden> hidden = new ArrayList<>();

@@ -91,9 +91,6 @@ public enum Feature {
     /// The texts choose the large rows, and not the selection.
     NAMED_ROWS(StageContent::isLesson),
 
-    /// Thin rows leave room for one large row.
-    ROOM_FOR_SELECTED_ROW(StageScene::isExplored),
-
     /// A narrow stage keeps the clients beside the rows, if it is wide enough.
     WHOLE_ROWS(StageContent::isFreePlay),
 

@@ -65,7 +65,7 @@ public record ShownDetails(StageScene scene, ViewState.Attention attention) {
                         && (!scene.isFocused() || scene.chapterNeeds().needsBrokers()));
     }
 
-    /// Whether the wires of a row are thick, and have its colour.
+    /// Whether the wires of a row are thick.
     public boolean ofWires(TopicPartition id) {
         return areAll() || isWanted(id);
     }

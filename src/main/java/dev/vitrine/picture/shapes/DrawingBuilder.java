@@ -164,6 +164,10 @@ public final class DrawingBuilder {
         return fitName(name, List.of(), width, style);
     }
 
+    ShapeKey keyOf(int shape) {
+        return keys.get(shape);
+    }
+
     /// @param beside more names to stay distinct from, which the cluster may not have yet
     public String fitName(String name, List<String> beside, double width, TextStyle style) {
         if (measure.width(name, style) <= width) {

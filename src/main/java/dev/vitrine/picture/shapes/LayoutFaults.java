@@ -136,7 +136,7 @@ public final class LayoutFaults {
             if (CARDS.contains(card.role())
                     && overlap(box, card.bounds())
                     && !card.bounds().inset(-ROUNDING).contains(box)
-                    && !liesOnWideLog(box, card)) {
+                    && !liesInInset(box, card)) {
                 add(Kind.TEXT_CROSSES_A_CARD_EDGE, name(label) + " and " + name(card));
             }
         }
@@ -193,9 +193,8 @@ public final class LayoutFaults {
         return " (%.0f, %.0f, %.0f×%.0f)".formatted(box.x(), box.y(), box.width(), box.height());
     }
 
-    /// Whether the text lies on a log that is wider than the card. Such a log spans several brokers
-    /// and covers their edges.
-    private boolean liesOnWideLog(Box text, DrawnElement card) {
+    /// Whether the text lies in an inset. On a phone, an inset interrupts the brokers' columns.
+    private boolean liesInInset(Box text, DrawnElement card) {
         return elements.stream()
                 .anyMatch(each ->
                         each.role() == Role.PARTITION

@@ -17,6 +17,10 @@ public record ShapeKey(String id, String state, @Nullable Subject owner) {
 
     public static final ShapeKey NONE = of("");
 
+    private static final String HEAD = "-head";
+    private static final String READS = "reads-";
+    private static final String CELL = "cell-";
+
     /// A key without a state, for an object that only moves along with others.
     public static ShapeKey of(String id) {
         return new ShapeKey(id, "", null);
@@ -42,7 +46,7 @@ public record ShapeKey(String id, String state, @Nullable Subject owner) {
     }
 
     public static ShapeKey ofCell(TopicPartition id, int node, long offset) {
-        return of("cell-" + id + "@" + node + " " + offset, replica(id, node));
+        return of(CELL + id + "@" + node + " " + offset, replica(id, node));
     }
 
     /// The badge of a partition's leader.
@@ -54,7 +58,7 @@ public record ShapeKey(String id, String state, @Nullable Subject owner) {
     public static ShapeKey ofWire(
             String client, boolean writes, @Nullable TopicPartition id, int node) {
         return new ShapeKey(
-                (writes ? "writes-" : "reads-") + id + " " + client, Integer.toString(node), null);
+                (writes ? "writes-" : READS) + id + " " + client, Integer.toString(node), null);
     }
 
     public static ShapeKey ofClient(String name, Object state) {
@@ -69,6 +73,24 @@ public record ShapeKey(String id, String state, @Nullable Subject owner) {
     /// or disappear.
     public ShapeKey part(String name) {
         return new ShapeKey(id + " " + name, "", owner);
+    }
+
+    /// The key of a wire's arrowhead. It keeps the state, which names the wire's broker.
+    public ShapeKey head() {
+        return new ShapeKey(id + HEAD, state, owner);
+    }
+
+    public boolean isOfHead() {
+        return id.endsWith(HEAD);
+    }
+
+    /// Whether it is the key of a consumer's wire.
+    public boolean isOfReader() {
+        return id.startsWith(READS);
+    }
+
+    public boolean isOfCell() {
+        return id.startsWith(CELL);
     }
 
     /// The key of this object in a drawing that has a second cluster. The prefix keeps its id

@@ -1,5 +1,7 @@
 package dev.vitrine.picture.shapes;
 
+import dev.vitrine.model.projection.snapshot.Subject;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -26,7 +28,9 @@ public final class TakenPlaces {
 
     /// @param order the position in the painting order
     /// @param shape null for a reserved area
-    private record Taken(long order, Box box, @Nullable Shape shape) {
+    /// @param isOfColumn whether it is a box of a broker's column, which is a background at any
+    ///   size
+    private record Taken(long order, Box box, @Nullable Shape shape, boolean isOfColumn) {
         boolean isLine() {
             return shape instanceof Shape.Wire
                     || shape instanceof Shape.Path
@@ -68,7 +72,7 @@ public final class TakenPlaces {
 
     /// Reserves an area in which nothing is drawn, so that labels avoid it.
     public void reserve(Box box) {
-        add(new Taken(Long.MAX_VALUE, box, null));
+        add(new Taken(Long.MAX_VALUE, box, null, false));
     }
 
     public boolean isFree(Box box) {
@@ -116,6 +120,11 @@ public final class TakenPlaces {
                 .toList();
     }
 
+    /// Like [#signsIn], with the reserved areas.
+    public List<Box> solidsIn(Box box) {
+        return at(box, box, false).stream().filter(each -> !each.isLine()).map(Taken::box).toList();
+    }
+
     /// The occupied boxes that overlap a line of text. A plate that contains the whole line counts
     /// as background.
     public List<Box> in(Box line) {
@@ -149,7 +158,9 @@ public final class TakenPlaces {
         List<Taken> seen = resting == null ? new ArrayList<>() : resting.at(area, inner, isLine);
         for (Taken each : near) {
             if (each.shape instanceof Shape.Plate plate
-                    && (isLarge(each.box) || (isLine && each.box.contains(inner)))) {
+                    && (each.isOfColumn
+                            || isLarge(each.box)
+                            || (isLine && each.box.contains(inner)))) {
                 if (plate.fill() != null && each.box.contains(inner)) {
                     seen.clear();
                 }
@@ -170,8 +181,18 @@ public final class TakenPlaces {
             List<Shape> shapes = layers.get(layer).shapes();
             for (; indexedCounts[layer] < shapes.size(); indexedCounts[layer]++) {
                 Shape shape = shapes.get(indexedCounts[layer]);
+                boolean isOfColumn =
+                        layer == 0
+                                && layers.size() > 1
+                                && layers.getFirst().keyOf(indexedCounts[layer]).owner()
+                                        instanceof Subject.OfNode;
                 for (Box box : boxes(shape)) {
-                    add(new Taken((long) layer << Integer.SIZE | indexedCounts[layer], box, shape));
+                    add(
+                            new Taken(
+                                    (long) layer << Integer.SIZE | indexedCounts[layer],
+                                    box,
+                                    shape,
+                                    isOfColumn));
                 }
             }
         }

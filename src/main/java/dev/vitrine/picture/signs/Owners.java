@@ -25,8 +25,7 @@ public final class Owners {
     /// row.
     private final Map<Subject, List<Box>> things = new LinkedHashMap<>();
 
-    /// The logs that span several brokers, in a narrow grid.
-    private final List<Box> wideLogs;
+    private final List<DrawnElement> insets;
 
     /// Whether partitions are rows that reach into the frames of the groups.
     private final boolean hasRows;
@@ -34,17 +33,16 @@ public final class Owners {
     /// The value of an invisible element that has the whole height of a row in the grid.
     public record Row(Subject.OfPartition partition) implements DrawnElement.Value {}
 
+    /// The value of an inset in the grid, which has the log of one replica.
+    public record Inset(Subject.OfReplica replica) implements DrawnElement.Value {}
+
     public Owners(List<DrawnElement> elements) {
         List<Box> rows =
                 elements.stream()
                         .filter(each -> each.value() instanceof Row)
                         .map(each -> acrossStage(each.bounds()))
                         .toList();
-        wideLogs =
-                elements.stream()
-                        .filter(each -> each.role() == Role.PARTITION)
-                        .map(DrawnElement::bounds)
-                        .toList();
+        insets = elements.stream().filter(each -> each.value() instanceof Inset).toList();
         hasRows =
                 elements.stream()
                         .anyMatch(each ->
@@ -53,6 +51,8 @@ public final class Owners {
         for (DrawnElement each : elements) {
             if (each.value() instanceof Row(var partition)) {
                 add(partition, acrossStage(each.bounds()));
+            } else if (each.value() instanceof Inset(var replica)) {
+                add(partitionOf(replica), each.bounds());
             } else if (each.role() == Role.REPLICA
                     && each.subject() instanceof Subject.OfReplica replica) {
                 add(partitionOf(replica), acrossStage(each.bounds()));
@@ -120,18 +120,23 @@ public final class Owners {
     }
 
     /// Like [#mistakenFor(SignMeaning, Box)], for a label whose key names its owner. A replica's
-    /// label must stand in its row, and at its broker or on the row's wide log.
+    /// label must stand in its row, and at its broker, or in its inset.
     Optional<Subject> mistakenFor(Subject owner, Box place) {
         if (!(owner instanceof Subject.OfReplica replica)) {
             return mistakenFor(List.of(owner), place);
         }
-        boolean isOnWideLog =
-                wideLogs.stream().anyMatch(log -> log.contains(place.centreX(), place.centreY()));
-        return mistakenFor(partitionOf(replica), place)
-                .or(() ->
-                        isOnWideLog
-                                ? Optional.empty()
-                                : mistakenFor(new Subject.OfNode(replica.node()), place));
+        return isInInset(replica, place)
+                ? Optional.empty()
+                : mistakenFor(partitionOf(replica), place)
+                        .or(() -> mistakenFor(new Subject.OfNode(replica.node()), place));
+    }
+
+    /// Whether the place is in an inset of the replica's partition.
+    boolean isInInset(Subject.OfReplica replica, Box place) {
+        return insets.stream()
+                .anyMatch(each ->
+                        partitionOf(replica).equals(each.subject())
+                                && each.bounds().contains(place.centreX(), place.centreY()));
     }
 
     private Optional<Subject> mistakenFor(List<Subject> owners, Box place) {

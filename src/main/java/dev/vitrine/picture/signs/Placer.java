@@ -353,6 +353,16 @@ public final class Placer {
         return false;
     }
 
+    /// Reserves the free place that is nearest to the wanted one, for a label that has no lines to
+    /// stand in, such as a mark of an episode.
+    ///
+    /// @param within the label does not move out of these bounds
+    public Box takeNear(Box wanted, Box within) {
+        Box box = new NearestPlace(taken).of(wanted, within);
+        taken.reserve(box);
+        return box;
+    }
+
     /// The free box in the line that is nearest to the preferred position. Its height is limited to
     /// the line's height.
     public Optional<Box> find(Place place, double width, double height) {

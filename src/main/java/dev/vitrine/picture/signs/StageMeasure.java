@@ -132,6 +132,7 @@ public final class StageMeasure {
         faults.addAll(misplaced());
         faults.addAll(overlappingPills());
         faults.addAll(repeated());
+        faults.addAll(new GridMeasure(drawing).faults());
         return faults;
     }
 

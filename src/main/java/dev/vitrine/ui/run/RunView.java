@@ -8,6 +8,7 @@ import dev.vitrine.model.projection.refusal.Refusal;
 import dev.vitrine.model.projection.snapshot.FrameTraffic;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.StageScale;
 import dev.vitrine.picture.frames.topics.FlowLayout;
 import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.playback.Moment;
@@ -23,6 +24,7 @@ import dev.vitrine.run.player.Player;
 import dev.vitrine.run.player.RightSide;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.draw.ScaledView;
 import dev.vitrine.ui.model.Score;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.RunSlider;
@@ -76,6 +78,7 @@ public final class RunView implements AutoCloseable {
     private final StageLayout layout = new StageLayout();
     private final FlowLayout flow = new FlowLayout(CONTROLS_HEIGHT);
     private final DrawingView stage = new DrawingView(layout);
+    private final ScaledView scaled = new ScaledView(stage);
 
     private final TimeTravel travel;
     private final Playback playback;
@@ -132,6 +135,11 @@ public final class RunView implements AutoCloseable {
     /// The node to put into a scene.
     public DrawingView stage() {
         return stage;
+    }
+
+    /// The node that holds the stage, and enlarges it on a large screen.
+    public ScaledView scaledStage() {
+        return scaled;
     }
 
     public StageLayout layout() {
@@ -359,6 +367,9 @@ public final class RunView implements AutoCloseable {
         watched.set(newest.snapshot().isWatched() || travel.isWatching());
         model.showFaults(travel.faults());
         stage.show(next.snapshot(), next.nowMs());
+        // Two clusters need the whole width.
+        scaled.setScale((width, height) ->
+                next.right() == null ? StageScale.of(width, height, next.snapshot()) : 1);
         model.show(newest.snapshot(), next.snapshot(), newest.nowMs(), next.nowMs());
         if (listener != null) {
             listener.onSnapshot(newest.snapshot(), newest.nowMs());

@@ -196,7 +196,9 @@ final class FreePlayGridTest extends GridLesson {
                         .map(Shape.Path.class::cast)
                         .filter(path -> path.dash() == Shape.Dash.SOLID)
                         .filter(path ->
-                                path.xs().getLast() == group && path.ys().getLast() > next.bottom())
+                                path.xs().size() == 4
+                                        && path.xs().getLast() == group - 1
+                                        && path.ys().getFirst() > next.bottom())
                         .findFirst()
                         .orElseThrow();
 
@@ -236,7 +238,7 @@ final class FreePlayGridTest extends GridLesson {
     }
 
     @Test
-    void aSelectedRowGetsItsRecordsAndTheRowsAboveItStay() {
+    void aSelectedRowGetsItsRecordsAndStaysBelowThePointer() {
         script.topic("bills", Collections.nCopies(12, List.of(1, 2, 3)));
         Drawing before = at(DrawingInput.NO_PULSE, null);
 
@@ -246,7 +248,8 @@ final class FreePlayGridTest extends GridLesson {
         assertThat(after.elements())
                 .extracting(DrawnElement::id)
                 .contains("cell-orders-2@3-9", "committed-orders-2-kitchen");
-        assertThat(box(after, "replica-orders-1@2")).isEqualTo(box(before, "replica-orders-1@2"));
+        Box row = box(after, "extent-orders-2");
+        assertThat(box(before, "replica-orders-2@3").centreY()).isBetween(row.y(), row.bottom());
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/// An ordinary state that a seed chooses: up to 6 brokers with racks, 3 topics, 12 partitions, 3
+/// An ordinary state that a seed chooses: up to 9 brokers with racks, 3 topics, 12 partitions, 3
 /// groups of any kind, real names, and up to two faults.
 final class OrdinaryCluster {
     private static final List<String> TOPICS =
@@ -44,7 +44,7 @@ final class OrdinaryCluster {
 
     OrdinaryCluster(long seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        brokers = 1 + random.nextInt(6);
+        brokers = 1 + random.nextInt(9);
         script.setRacks(any(RACKS));
         script.nodes(brokers);
         script.controller(1, 1);

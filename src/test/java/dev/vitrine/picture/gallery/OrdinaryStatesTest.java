@@ -11,6 +11,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.DrawingFile;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.StageScale;
 import dev.vitrine.picture.frames.parts.StageButton;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
@@ -31,6 +32,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -41,11 +44,26 @@ final class OrdinaryStatesTest {
     private static final int FEW = 6;
     private static final int ALL = 2_000;
 
-    /// The stage of a window of 1366x768, and that of a phone.
+    /// The size of a stage, in pixels of the screen.
     private record Screen(double width, double height, boolean isNarrow) {}
 
+    /// A window of 1366x768, and a phone. Each state is drawn there in both languages.
     private static final List<Screen> SCREENS =
             List.of(new Screen(1_366, 584, false), new Screen(390, 420, true));
+
+    /// The stage beside a side panel, and in windows of 1920x1080 and 2560x1440.
+    private static final List<Screen> MORE_SCREENS =
+            List.of(
+                    new Screen(900, 560, false),
+                    new Screen(1_920, 896, false),
+                    new Screen(2_560, 1_256, false));
+
+    /// What is drawn of a state.
+    private enum Shown {
+        AT_REST,
+        WITH_SELECTED_ROW,
+        IN_AN_EPISODE
+    }
 
     @AfterEach
     void speakEnglish() {
@@ -73,18 +91,36 @@ final class OrdinaryStatesTest {
         long[] all = seeds.toArray();
         for (long seed : all) {
             ClusterScript script = new OrdinaryCluster(seed).script;
-            for (Language language :
-                    List.of(Language.ENGLISH, LessonLibrary.shipped("de").phrases())) {
+            List<Language> languages =
+                    List.of(Language.ENGLISH, LessonLibrary.shipped("de").phrases());
+            List<String> faults = new ArrayList<>();
+            for (Language language : languages) {
                 Texts.use(language);
                 for (Screen screen : SCREENS) {
-                    String name =
-                            "%s-%s-%.0f"
-                                    .formatted(seed, Texts.locale().getLanguage(), screen.width);
-                    faults(script, screen, seed % 2 == 0, name)
-                            .forEach(fault ->
-                                    failed.computeIfAbsent(seed, _ -> new ArrayList<>())
-                                            .add(name + " " + fault));
+                    faults.addAll(faults(script, seed, screen, Shown.AT_REST));
                 }
+            }
+            Random random = new Random(new SplittableRandom(seed).nextLong());
+            Texts.use(languages.get(random.nextInt(languages.size())));
+            for (Screen screen : MORE_SCREENS) {
+                faults.addAll(faults(script, seed, screen, Shown.AT_REST));
+            }
+            List<Screen> wide =
+                    Stream.concat(Stream.of(SCREENS.getFirst()), MORE_SCREENS.stream()).toList();
+            faults.addAll(
+                    faults(
+                            script,
+                            seed,
+                            wide.get(random.nextInt(wide.size())),
+                            Shown.WITH_SELECTED_ROW));
+            faults.addAll(
+                    faults(
+                            script,
+                            seed,
+                            wide.get(random.nextInt(wide.size())),
+                            Shown.IN_AN_EPISODE));
+            if (!faults.isEmpty()) {
+                failed.put(seed, faults);
             }
         }
         List<String> lines = failed.values().stream().flatMap(List::stream).toList();
@@ -94,27 +130,48 @@ final class OrdinaryStatesTest {
                 .isEmpty();
     }
 
-    private static List<String> faults(
-            ClusterScript script, Screen screen, boolean hasDetails, String name)
+    private static List<String> faults(ClusterScript script, long seed, Screen screen, Shown shown)
             throws IOException {
+        String name =
+                "%s-%s-%.0f-%s".formatted(seed, Texts.locale().getLanguage(), screen.width, shown);
         StageLayout stage = new StageLayout();
-        stage.showDetails(hasDetails);
+        stage.showDetails(seed % 2 == 0);
         stage.setNarrow(screen.isNarrow);
         stage.setOnPress(_ -> false);
         Exhibit state =
                 Exhibit.of(() -> stage, name, "", script, null, screen.width, screen.height);
-        Drawing drawing = Canned.draw(stage, state, null, screen.width, screen.height, Theme.LIGHT);
+        Snapshot now = state.snapshot();
+        if (shown == Shown.IN_AN_EPISODE) {
+            var _ = stage.show(new OrdinaryPhase(now, seed).frame());
+        }
+        TopicPartition id =
+                now.partitionsOfUsers().get((int) (seed % now.partitionsOfUsers().size())).id();
+        Subject selection =
+                shown == Shown.WITH_SELECTED_ROW
+                        ? new Subject.OfPartition(id.topic(), id.partition())
+                        : null;
+        double scale = StageScale.of(screen.width, screen.height, now);
+        Drawing drawing =
+                Canned.draw(
+                        stage,
+                        state,
+                        selection,
+                        Math.floor(screen.width / scale),
+                        Math.floor(screen.height / scale),
+                        Theme.LIGHT);
         if (System.getProperty("keep") != null) {
             DrawingFile.save(drawing, Path.of("target", "states", name + ".png"));
         }
-        List<String> faults = new ArrayList<>(new StageMeasure(drawing).faults());
-        new StageMeasure(drawing)
-                .withoutOwner()
-                .forEach(each -> faults.add("has no owner: " + each));
-        new Missing(drawing, state.snapshot())
-                .all()
-                .forEach(each -> faults.add("neither drawn nor counted: " + each));
-        return faults;
+        StageMeasure measure = new StageMeasure(drawing);
+        return Stream.of(
+                        measure.faults().stream(),
+                        measure.withoutOwner().stream().map(each -> "has no owner: " + each),
+                        new Missing(drawing, now)
+                                .all()
+                                .map(each -> "neither drawn nor counted: " + each))
+                .flatMap(each -> each)
+                .map(fault -> name + " " + fault)
+                .toList();
     }
 
     /// The things of a state that its drawing leaves out in silence.

@@ -29,7 +29,8 @@ class HighlightTest {
         return Stages.draw(Stages.detailed(), exhibit, exhibit.width(), height, selection);
     }
 
-    /// The things with an edge in the accent. A replica has it around its records.
+    /// The things with an edge in the accent. A replica has it around its records, and a column
+    /// around its boxes.
     private static Set<String> lit(Drawing drawing) {
         List<Shape.Plate> edged =
                 drawing.shapes().stream()
@@ -45,6 +46,9 @@ class HighlightTest {
                             .anyMatch(plate ->
                                     element.bounds().equals(plate.box())
                                             || element.bounds().inset(-2).equals(plate.box())
+                                            || (element.role() == DrawnElement.Role.BROKER
+                                                    && element.bounds().x() == plate.box().x()
+                                                    && element.bounds().y() == plate.box().y())
                                             || (element.role() == DrawnElement.Role.REPLICA
                                                     && element.bounds()
                                                             .contains(plate.box().inset(2))

@@ -51,6 +51,7 @@ final class TextsTest {
                     "CloseUps",
                     "LayoutFaults",
                     "StageMeasure",
+                    "GridMeasure",
                     "ClientMoves",
                     "SystemDescription",
                     "JavaFxErrors",

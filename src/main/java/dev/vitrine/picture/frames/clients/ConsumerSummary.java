@@ -236,17 +236,7 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
     /// longest first.
     public List<String> lastRead(ReceivedRecords source, RecordContents contents) {
         Consumed consumed = consumed();
-        List<String> names =
-                consumed == null
-                        ? List.of()
-                        : source
-                                .newest(consumer.name(), consumed.consumed(), PART_LINES_MIN)
-                                .stream()
-                                .map(record ->
-                                        record.key().isEmpty()
-                                                ? Objects.toString(record.content(), "")
-                                                : record.key())
-                                .toList();
+        List<String> names = newestNames(source, PART_LINES_MIN);
         if (names.isEmpty() && consumed != null && consumed.consumed() <= RECEIVED_MAX) {
             return allRead(contents, consumed.consumed());
         }
@@ -257,6 +247,19 @@ public record ConsumerSummary(StageScene scene, StageClient consumer, @Nullable 
                                 say(
                                         "last read: %s",
                                         String.join(", ", names.subList(from, names.size()))))
+                        .toList();
+    }
+
+    /// The keys of the last records that the consumer received, or their values if they have none.
+    public List<String> newestNames(ReceivedRecords source, int recordsMax) {
+        Consumed consumed = consumed();
+        return consumed == null
+                ? List.of()
+                : source.newest(consumer.name(), consumed.consumed(), recordsMax).stream()
+                        .map(record ->
+                                record.key().isEmpty()
+                                        ? Objects.toString(record.content(), "")
+                                        : record.key())
                         .toList();
     }
 

@@ -56,11 +56,19 @@ record BrokerNetwork(Grid grid) {
             }
         }
         brokers.forEach(this::plug);
+        if (hasMessages()) {
+            return;
+        }
         if (showsVoters(sides.size() > 1)) {
             brokers.stream().filter(NodeView::controller).forEach(this::vote);
         } else if (grid.model().scene().details().ofStage()) {
             name(first, y);
         }
+    }
+
+    /// The messages of an episode travel where the network has its labels.
+    private boolean hasMessages() {
+        return grid.model().scene().episode().isShown();
     }
 
     /// Splits the brokers into sides that can still reach each other. A broker that is cut off from
@@ -200,7 +208,7 @@ record BrokerNetwork(Grid grid) {
         }
         Subject broker = new Subject.OfNode(node.id());
         boolean isCut = now.hasOwnCut(node.id());
-        if (isCut) {
+        if (isCut && !hasMessages()) {
             String text = isCutOff ? say("cut off") : say("cut from %s", Replication.listed(apart));
             grid.placer()
                     .add(

@@ -33,7 +33,7 @@ record CopyWires(Grid grid) {
         Obstacles obstacles = scene.snapshot().diagnostics().obstacles();
         // At rest, these wires are there only while a copy travels on them.
         boolean hasLane =
-                row.isLarge() && !row.isSpread() && scene.details().ofCopying(partition.id());
+                row.isLarge() && row.inset() == null && scene.details().ofCopying(partition.id());
         if (row.isFolded()
                 || grid.model().joinsBrokers()
                 || scene.snapshot().isWatched()
@@ -92,7 +92,7 @@ record CopyWires(Grid grid) {
         Box cells = grid.frame().cells(row, follower);
         double x = entrance(row, follower);
         Box bar = new Box(x - BAR / 2, cells.y(), BAR, cells.height() - 1);
-        if (row.isLarge() && !row.isSpread()) {
+        if (row.isLarge() && row.inset() == null) {
             double turn = x - side(row, follower) * 2 * BAR;
             double y = cells.bottom() + BELOW;
             grid.placer().addLast(() -> lane(row, start(row, follower), turn, y, Shape.Dash.SOLID));

@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.frames.cards.BrokerCards;
 import dev.vitrine.picture.frames.parts.StageLogs;
+import dev.vitrine.picture.scene.PartState;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -34,6 +35,10 @@ public record Grid(
         GridModel model, GridFrame frame, DrawingBuilder below, StageLogs logs, Placer placer) {
 
     static final double RADIUS = 12;
+    static final double BOX_RADIUS = 8;
+
+    /// A lower foot of a column has room for no label.
+    private static final double FOOT_MIN = 18;
 
     private static final double TITLE_Y = 19;
     private static final double RACK_SPACING = 3;
@@ -56,7 +61,7 @@ public record Grid(
             frame.brokers().forEach(this::column);
         }
         as("names", new RowLabels(this)::draw);
-        RowWindows windows = new RowWindows(model, frame.level(), logs);
+        RowWindows windows = new RowWindows(model, logs);
         ReplicaCells cells = new ReplicaCells(this, windows);
         for (NodeView node : frame.brokers()) {
             for (GridRow row : frame.rows()) {
@@ -129,11 +134,24 @@ public record Grid(
 
     private void column(NodeView node) {
         Box column = frame.column(node.id());
-        below.add(
-                ShapeKey.ofNode(node.id(), model.scene().stateOf(node)),
-                model.scene()
-                        .stateOf(node)
-                        .plate(column, RADIUS, model.isSelected(new Subject.OfNode(node.id()))));
+        PartState state = model.scene().stateOf(node);
+        List<Box> boxes = boxes(column);
+        for (Box box : boxes) {
+            below.add(
+                    ShapeKey.ofNode(node.id(), state),
+                    state.plate(box, BOX_RADIUS, model.isSelected(new Subject.OfNode(node.id()))));
+        }
+        // The foot has no edge, so that it does not look like a row without a replica.
+        double footTop =
+                frame.rows().isEmpty()
+                        ? column.bottom()
+                        : Math.max(boxes.getLast().bottom(), frame.rows().getLast().bottom() + 1);
+        if (!frame.isCompact() && column.bottom() - footTop >= FOOT_MIN) {
+            Box foot = new Box(column.x(), footTop, column.width(), column.bottom() - footTop);
+            below.add(
+                    ShapeKey.ofNode(node.id(), state),
+                    new Shape.Plate(foot, BOX_RADIUS, ground(node), null, 0, Shape.Dash.SOLID));
+        }
         above().add(BrokerCards.element(model.scene(), node, column));
         Box inner = GridFrame.inner(column);
         String empty = say("no partitions yet");
@@ -151,6 +169,29 @@ public record Grid(
                                             colour,
                                             ground(node)));
         }
+    }
+
+    /// The boxes of a column: its heading, each row with lanes, and the rows between them. The
+    /// lanes run between the boxes, so that a wire passes a broker and does not enter it.
+    private List<Box> boxes(Box column) {
+        List<Box> boxes = new ArrayList<>();
+        double top = column.y();
+        boolean hasContent = true;
+        for (GridRow row : frame.rows()) {
+            if (row.hasLanes()) {
+                if (hasContent) {
+                    boxes.add(new Box(column.x(), top, column.width(), row.top() - 1 - top));
+                }
+                boxes.add(row.box(column));
+                GridRow inset = row.inset();
+                top = (inset != null && frame.isCompact() ? inset : row).bottom() + 1;
+            }
+            hasContent = !row.hasLanes();
+        }
+        if (hasContent) {
+            boxes.add(new Box(column.x(), top, column.width(), column.bottom() - top));
+        }
+        return boxes;
     }
 
     private void racks() {

@@ -50,6 +50,7 @@ public final class GridFrame {
     private static final double BETWEEN_TOPICS = 28;
     private static final double FOOT = 24;
     private static final double TALL_FOOT = 42;
+    private static final double FOOT_WITH_NETWORK = 26 + BrokerNetwork.HEIGHT;
     private static final double LABEL_MIN = 90;
 
     /// The width of the row labels on a narrow stage. It shows only partition numbers, with the
@@ -59,7 +60,7 @@ public final class GridFrame {
     private static final double LABEL_SHARE_MAX = 0.16;
     private static final double GROUP_MIN = 116;
 
-    private static final double GROUP_GAP = 12;
+    static final double GROUP_GAP = 18;
     private static final int GROUP_COLUMNS_MAX = 4;
 
     /// The minimum width of a broker's column at which the groups may get a further column.
@@ -246,50 +247,67 @@ public final class GridFrame {
                                 .filter(id -> chosen != ZoomLevel.MATRIX && all.contains(id))
                                 .limit(1)
                                 .toList();
-        // A log gains no room for names when it spreads over a single broker.
+        // An inset gains no room for names if there is only one column.
         boolean lacksNames =
                 scene.snapshot().isWatched()
                         || (brokerWidth() < NAMED_FROM && brokerColumns() == 1);
-        boolean isSpread = brokerWidth() < NAMED_FROM && !lacksNames;
-        List<LargeRow> heights = LargeRow.sizes(scene, isSpread, brokerWidth() >= SHARED_WIDE);
+        boolean hasInsets = brokerWidth() < NAMED_FROM && !lacksNames;
+        // A phone shows all rows at once, if the texts name none of them.
+        boolean needsNoInset =
+                needed.isEmpty()
+                        && kept.isEmpty()
+                        && (!isCompact() || !scene.has(Feature.UNNAMED_SIGNS));
         hasSquares =
                 chosen == ZoomLevel.LANES
                         || lacksNames
-                        || (chosen == null
-                                && isSpread
-                                && needed.isEmpty()
-                                && kept.isEmpty()
-                                && !isCompact());
-        RowSizes.Room room = room(hasSquares ? LargeRow.sizes(scene, false, false) : heights);
-        boolean allFit =
-                (room.fitsWell(all.size())
-                                || (room.fits(all.size())
-                                        && (needed.isEmpty() || needed.size() >= all.size() - 1)))
-                        && (!isSpread
-                                || isCompact()
-                                || (hasSquares && brokerWidth() >= SQUARES_FROM));
-        if (chosen == null ? allFit : chosen.compareTo(ZoomLevel.LANES) >= 0) {
-            return room.with(all, 0);
+                        || (chosen == null && hasInsets && needsNoInset);
+        List<LargeRow> heights =
+                LargeRow.sizes(scene, brokerWidth() >= SHARED_WIDE || (hasInsets && !isCompact()));
+        RowSizes.Room room =
+                hasSquares ? room(LargeRow.sizes(scene, false), false) : room(heights, hasInsets);
+        boolean needsAlmostAll = needed.isEmpty() || needed.size() >= all.size() - 1;
+        boolean isHighEnough =
+                room.fitsWell(all.size()) || (room.fits(all.size()) && needsAlmostAll);
+        boolean isWideEnough =
+                !hasInsets || isCompact() || (hasSquares && brokerWidth() >= SQUARES_FROM);
+        if (chosen == null
+                ? isHighEnough && isWideEnough
+                : chosen.compareTo(ZoomLevel.LANES) >= 0) {
+            return room.with(all);
         }
         isAllLarge = false;
-        if (!room(heights).fitsWell(Math.max(1, kept.size()))) {
+        if (!room(heights, hasInsets).fitsWell(Math.max(1, kept.size()))) {
             lines = GridLine.of(model, id -> !kept.contains(id));
         }
-        room = room(heights);
-        // A row that the user selects keeps its position, because the thin rows have left space for
-        // it.
-        return hasNamedRows
-                ? room.with(RowSizes.ofLesson(named, room), 0)
-                : room.with(kept, scene.has(Feature.ROOM_FOR_SELECTED_ROW) ? 1 : kept.size());
+        room = room(heights, hasInsets);
+        return room.with(hasNamedRows ? RowSizes.ofLesson(named, room) : kept);
     }
 
-    private RowSizes.Room room(List<LargeRow> heights) {
+    private GridRow.Kind kindOf(GridLine line) {
+        if (sizes.isLarge(line)) {
+            return sizes.hasInset(line) || (isAllLarge && hasSquares)
+                    ? GridRow.Kind.SMALL_CELLS
+                    : GridRow.Kind.NAMED_CELLS;
+        }
+        boolean isLikeRowsWithInsets =
+                sizes.thinPitch() == sizes.abovePitch()
+                        && brokerWidth() >= SQUARES_FROM
+                        && chosen == null
+                        && !line.isFolded();
+        return isLikeRowsWithInsets ? GridRow.Kind.SMALL_CELLS : GridRow.Kind.THIN;
+    }
+
+    private RowSizes.Room room(List<LargeRow> heights, boolean hasInsets) {
         double between =
                 IntStream.range(1, model.topics().size() + model.topicsAhead())
                         .mapToDouble(this::before)
                         .sum();
         return new RowSizes.Room(
-                roomForRows() - between, lines.size() + model.scene().rowsAhead(), heights);
+                roomForRows() - between,
+                lines.size() + model.scene().rowsAhead(),
+                heights,
+                hasInsets,
+                isCompact());
     }
 
     private boolean hasRacks() {
@@ -315,6 +333,9 @@ public final class GridFrame {
         // The foot of the shared column also has the buttons of a lesson.
         if (model.joinsBrokers() && !isCompact()) {
             return TALL_FOOT;
+        }
+        if (model.hasNetwork()) {
+            return FOOT_WITH_NETWORK;
         }
         return groupColumns() == 0
                 ? GAP
@@ -434,22 +455,48 @@ public final class GridFrame {
     /// Positions the visible rows, and returns the bottom of the last.
     private double placeRows() {
         double y = rowsTop();
+        // On a wide stage the insets stand below the brokers, and on a narrow one below their rows.
+        double ofInsets =
+                isCompact()
+                        ? 0
+                        : lines.subList(first, first + shown).stream()
+                                .mapToDouble(sizes::insetPitch)
+                                .sum();
+        area = new Box(area.x(), area.y(), area.width(), area.height() - ofInsets);
+        double insetY = area.bottom();
         for (int i = first; i < first + shown; i++) {
             GridLine line = lines.get(i);
             if (i == first || line.topicIndex() != lines.get(i - 1).topicIndex()) {
                 y += i == first ? 0 : before(line.topicIndex());
                 topics.add(new TopicPlace(line.topic(), y - FOOT / 2 + 1, new ArrayList<>()));
             }
+            boolean hasParts = sizes.isLarge(line) && !sizes.hasInset(line);
             GridRow row =
                     new GridRow(
                             line.partitions(),
                             y,
-                            sizes.pitch(line),
-                            sizes.isLarge(line),
-                            sizes.parts());
-            topics.getLast().rows.add(row);
-            line.partitions().forEach(partition -> rows.put(partition.id(), row));
+                            sizes.rowPitch(line),
+                            kindOf(line),
+                            hasParts ? sizes.parts() : LargeRow.SMALL,
+                            null);
             y = row.bottom();
+            if (sizes.hasInset(line)) {
+                row =
+                        row.with(
+                                new GridRow(
+                                        line.partitions(),
+                                        (isCompact() ? y : insetY) + Insets.HEAD,
+                                        sizes.largePitch(),
+                                        GridRow.Kind.INSET,
+                                        sizes.parts(),
+                                        null));
+                insetY += sizes.insetPitch(line);
+                y += isCompact() ? sizes.insetPitch(line) : 0;
+            }
+            topics.getLast().rows.add(row);
+            for (PartitionView partition : line.partitions()) {
+                rows.put(partition.id(), row);
+            }
         }
         return y;
     }
@@ -519,6 +566,16 @@ public final class GridFrame {
         return Box.union(List.copyOf(columns.values()));
     }
 
+    /// The column of the insets. It reaches below the groups if the brokers are narrow.
+    Box insets() {
+        Box all = allBrokers();
+        return new Box(
+                all.x(),
+                all.y(),
+                Math.max(all.width(), Math.min(SHARED_WIDE, area.right() - all.x())),
+                all.height());
+    }
+
     /// The columns of all groups.
     public Box readers() {
         double width = Math.max(0, groupsWidth() - GROUP_GAP);
@@ -527,16 +584,16 @@ public final class GridFrame {
 
     /// The bounds of a replica's cells.
     public Box cells(GridRow row, int broker) {
-        if (row.isSpread()) {
-            return row.spreadBroker() == broker
-                    ? row.cells(inner(allBrokers()))
-                    : row.band(inner(column(broker)));
-        }
-        Box cells = row.cells(inner(column(broker)));
+        Box cells = row.cells(inner(row.isInset() ? insets() : column(broker)));
         return hasDots() && !row.isLarge()
                 ? new Box(
                         Math.round(cells.centreX() - DOT / 2), cells.centreY() - DOT / 2, DOT, DOT)
                 : cells;
+    }
+
+    /// The lowest y of the rows, with those that the chapter will add.
+    double rowsBottom() {
+        return area.bottom() - foot();
     }
 
     /// A column without its padding.

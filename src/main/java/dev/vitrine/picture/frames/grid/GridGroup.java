@@ -59,10 +59,19 @@ public record GridGroup(
             boolean isSelected,
             List<Note> notes,
             DoubleFunction<List<CardPart>> parts,
-            List<Handle> handles) {
+            List<Handle> handles,
+            Read read) {
         public String name() {
             return String.join(", ", names);
         }
+    }
+
+    /// What a consumer at rest has read, for the free height of its card.
+    ///
+    /// @param count as a label; empty if the card says nothing of it
+    /// @param newest the names of its last records, the newest last
+    public record Read(String count, List<String> newest) {
+        static final Read NOTHING = new Read("", List.of());
     }
 
     /// The content of a group's column in the row of one partition. Its notes are made only for the

@@ -89,7 +89,21 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                 own,
                 width ->
                         !scene.has(Feature.CLIENT_NOTES) ? List.of() : summary.parts(client, width),
-                Handle.of(scene, view));
+                Handle.of(scene, view),
+                read(client, state));
+    }
+
+    /// A consumer that shows its details has notes on what it has read instead.
+    private GridGroup.Read read(StageClient client, @Nullable ClientState state) {
+        if (scene.details().ofClient(client.name()) || state == ClientState.IDLE) {
+            return GridGroup.Read.NOTHING;
+        }
+        ConsumerSummary consumer = new ConsumerSummary(scene, client, state);
+        return new GridGroup.Read(
+                consumer.asides(ClientDetail.SHORT).stream().findFirst().orElse(""),
+                consumer.newestNames(summary.received(), ReadRecords.RECORDS_MAX).stream()
+                        .filter(each -> !each.isEmpty())
+                        .toList());
     }
 
     /// The notes that free play adds to a consumer's card if they fit: isolation level, stale
@@ -176,7 +190,8 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                         scene.note(
                                 "coming-" + plan.name(), Look.QUIET, state, say("not here yet"))),
                 _ -> List.of(),
-                List.of());
+                List.of(),
+                GridGroup.Read.NOTHING);
     }
 
     /// The card of a partition's owner; null if it has none. The members of a share group read a
@@ -228,7 +243,8 @@ record GridMembers(StageScene scene, Highlight highlight, ClientSummary summary)
                 false,
                 notes,
                 _ -> List.of(),
-                List.of());
+                List.of(),
+                GridGroup.Read.NOTHING);
     }
 
     /// Replaces several notes on held records by one count. The card has no line for each, and the

@@ -14,7 +14,6 @@ import dev.vitrine.picture.scene.ClientTraffic;
 import dev.vitrine.picture.scene.GroupProgress;
 import dev.vitrine.picture.scene.ProgressFinder;
 import dev.vitrine.picture.scene.StageScene;
-import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -29,6 +28,7 @@ import dev.vitrine.picture.signs.Placer;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,20 +42,15 @@ import java.util.stream.Stream;
 /// along its row.
 public final class GridWires implements Routes {
 
-    private static final double WIDTH = 2;
     private static final double GUIDE_SHARE = 0.3;
-    private static final double SHARE = 0.85;
 
     /// The distance from the edge of a leader's cells to its wires.
     private static final double INSET = 3;
 
-    /// At rest a wire is thin and grey.
-    private static final double QUIET_WIDTH = 1.25;
+    /// How far a consumer's wire rises from its lane to the member's card.
+    private static final double RISE = 14;
 
-    private static final double HEAD = 4;
-    private static final double HEAD_WIDTH = 1.75;
-
-    private static final Paint BUS = Paint.mix(Colour.FAINT, 0.6, Colour.STAGE);
+    private static final double CROSS = 9;
 
     /// A producer with a card.
     ///
@@ -109,28 +104,22 @@ public final class GridWires implements Routes {
                 double x = frame.busX();
                 drawing.add(
                         ShapeKey.of("bus-" + topic.topic().name()),
-                        new Shape.Line(
-                                x,
-                                topic.rows().getFirst().laneIn(),
-                                x,
-                                topic.rows().getLast().laneIn(),
-                                QUIET_WIDTH,
-                                BUS));
+                        WireLook.BUS.path(
+                                List.of(
+                                        new Point(x, topic.rows().getFirst().laneIn()),
+                                        new Point(x, topic.rows().getLast().laneIn()))));
             }
             for (GridRow row : topic.rows()) {
                 List<ClientTraffic.Wire> in = row.isFolded() ? List.of() : ofProducers(row);
-                if (row.isLarge() && !row.isFolded()) {
+                if (row.hasLanes()) {
                     lanesIn(drawing, placer, marks, row, in);
                 } else {
                     try (var _ = drawing.as(ShapeKey.of("guide-" + row.partition().id()))) {
                         guide(drawing, row, isWritten);
                     }
                     in.stream()
-                            .filter(wire -> wire.isCut() && frame.hasColumn(wire.node()))
-                            .forEach(wire ->
-                                    marks.cut(
-                                            frame.cells(row, wire.node()).x() - INSET,
-                                            row.laneIn()));
+                            .filter(wire -> frame.hasColumn(wire.node()))
+                            .forEach(wire -> endInThinRow(drawing, marks, row, wire));
                 }
                 marks.ofProducers(row, in);
                 if (!row.isFolded() && !model.scene().snapshot().isWatched()) {
@@ -144,22 +133,22 @@ public final class GridWires implements Routes {
         Box card = writer.card;
         double x = frame.busX();
         double y = joinY(writer, topic);
-        Paint paint = writer.isRefused ? Paint.of(Colour.DANGER) : BUS;
-        if (isAbove(writer)) {
-            drawing.add(path(fromCard(writer, topic), paint, Shape.Dash.SOLID));
-        } else {
-            drawing.add(
-                    new Shape.Wire(
-                            card.right(),
-                            card.centreY(),
-                            x,
-                            y,
-                            width(paint),
-                            paint,
-                            Shape.Dash.SOLID));
-        }
+        WireLook look = writer.isRefused ? WireLook.REFUSED : WireLook.BUS;
+        drawing.add(
+                isAbove(writer)
+                        ? look.path(fromCard(writer, topic))
+                        : new Shape.Wire(
+                                card.right(),
+                                card.centreY(),
+                                x,
+                                y,
+                                look.width(),
+                                look.paint(),
+                                look.dash()));
         if (writer.isRefused) {
-            drawing.add(new Shape.Line(x, y - 2 * INSET, x, y + 2 * INSET, 2 * WIDTH, paint));
+            drawing.add(
+                    new Shape.Line(
+                            x, y - 2 * INSET, x, y + 2 * INSET, 2 * look.width(), look.paint()));
         }
     }
 
@@ -185,13 +174,15 @@ public final class GridWires implements Routes {
                 topic.rows().getLast().laneIn());
     }
 
-    /// Draws the single thin line of a thin row, from the row's number to its consumers.
+    /// Draws the single line of a very thin row, from the row's number to its consumers.
     private void guide(DrawingBuilder drawing, GridRow row, boolean isWritten) {
         double y = row.laneIn();
         if (isWritten) {
             drawing.add(
-                    new Shape.Line(
-                            frame.busX(), y, frame.busX() + GridFrame.GAP, y, QUIET_WIDTH, BUS));
+                    WireLook.BUS.path(
+                            List.of(
+                                    new Point(frame.busX(), y),
+                                    new Point(frame.busX() + GridFrame.GAP, y))));
         }
         if (!row.isFolded()) {
             double end = Math.max(frame.allBrokers().right(), readersX(row));
@@ -202,8 +193,24 @@ public final class GridWires implements Routes {
                             end,
                             y,
                             1,
-                            paint(row, GUIDE_SHARE)));
+                            Paint.mix(Colour.hue(hue(row)), GUIDE_SHARE, Colour.STAGE)));
         }
+    }
+
+    /// A very thin row has no room for a lane. Its arrowhead stands at the left of the receiving
+    /// replica.
+    private void endInThinRow(
+            DrawingBuilder drawing, WireMarks marks, GridRow row, ClientTraffic.Wire wire) {
+        Point tip = new Point(frame.cells(row, wire.node()).x() - 1, row.laneIn());
+        if (wire.isCut()) {
+            marks.cut(tip.x() + 1 - INSET, tip.y());
+        } else if (model.scene().isUp(wire.node()) && !frame.isCompact()) {
+            drawing.add(headOf(wire), lookOf(wire, row).headRight(tip));
+        }
+    }
+
+    private static ShapeKey headOf(ClientTraffic.Wire wire) {
+        return ShapeKey.ofWire(wire.client(), true, wire.id(), wire.node()).head();
     }
 
     private List<ClientTraffic.Wire> ofProducers(GridRow row) {
@@ -216,8 +223,8 @@ public final class GridWires implements Routes {
                 .toList();
     }
 
-    /// Draws the producers' wires in a large row. They share one lane. A producer that is cut off
-    /// while others get through has a lane above it.
+    /// Draws the producers' wires in a row with lanes. They share one lane. A producer that is cut
+    /// off while others get through has a lane above it.
     private void lanesIn(
             DrawingBuilder drawing,
             Placer placer,
@@ -240,62 +247,40 @@ public final class GridWires implements Routes {
             if (!drawn.add(turn)) {
                 continue;
             }
-            boolean isUp = model.scene().isUp(wire.node());
-            Paint paint = isUp ? paintOf(wire, row) : Paint.of(Colour.DANGER);
-            Shape.Dash dash = isUp ? Shape.Dash.SOLID : Shape.Dash.DASHED;
-            Box cells = frame.cells(row, wire.node());
+            WireLook look = lookOf(wire, row);
             Point start = new Point(frame.busX(), turn.y());
             ShapeKey key = ShapeKey.ofWire(wire.client(), true, wire.id(), wire.node());
             if (wire.isCut()) {
                 drawing.add(
-                        key,
-                        path(
-                                List.of(new Point(start.x(), row.laneIn()), start, turn),
-                                paint,
-                                dash));
+                        key, look.path(List.of(new Point(start.x(), row.laneIn()), start, turn)));
                 marks.cut(turn.x(), turn.y());
                 continue;
             }
-            drawing.add(key, path(List.of(start, turn), paint, dash));
-            placer.addLast(() ->
-                    head(
-                            drawing,
-                            placer,
-                            key,
-                            new Point(frame.allBrokers().x() - 1, turn.y()),
-                            paint));
-            ReplicaView log = row.partition().log(wire.node());
-            Box goal = log == null || log.logEndOffset() == 0 ? cells : last(row, wire.node(), 0);
-            placer.addLast(() ->
-                    new WireEnd(placer.taken(), turn, goal)
-                            .parts()
-                            .forEach(
-                                    part -> drawing.add(key.part("end"), path(part, paint, dash))));
-        }
-    }
-
-    /// An arrowhead shows that records go to the right. Without it, a wire looks like a table's
-    /// border.
-    private static void head(
-            DrawingBuilder drawing, Placer placer, ShapeKey wire, Point tip, Paint paint) {
-        if (placer.taken()
-                .hasNoText(Box.around(tip.x() - HEAD, tip.y(), tip.x(), tip.y(), HEAD - 1))) {
-            drawing.add(
-                    wire.part("head"),
-                    new Shape.Path(
-                            List.of(tip.x() - HEAD - 1, tip.x(), tip.x() - HEAD - 1),
-                            List.of(tip.y() - HEAD, tip.y(), tip.y() + HEAD),
-                            Math.max(width(paint), HEAD_WIDTH),
-                            paint.equals(BUS) ? Paint.of(Colour.FAINT) : paint,
-                            Shape.Dash.SOLID));
+            drawing.add(key, look.path(List.of(start, turn)));
+            if (!model.scene().isUp(wire.node())) {
+                // No record arrives, so the wire ends in its lane.
+                drawing.add(
+                        key.part("end"),
+                        new Shape.Icon(
+                                Shape.Glyph.CROSS,
+                                Box.around(turn.x(), turn.y(), turn.x(), turn.y(), CROSS),
+                                look.paint()));
+                continue;
+            }
+            placer.addLast(() -> {
+                List<Point> way =
+                        new WireEnd(placer.taken(), turn, frame.cells(row, wire.node())).way();
+                drawing.add(key.part("end"), look.path(way));
+                drawing.add(headOf(wire), look.headDown(way.getLast()));
+            });
         }
     }
 
     /// Draws the consumers' wires of a row. The wire of each group starts at the broker from which
     /// its member fetches.
     private void lanesOut(DrawingBuilder drawing, Placer placer, WireMarks marks, GridRow row) {
-        double y = row.laneOut() - (row.isLarge() ? 1 : 0);
-        Map<Integer, Double> ends = new TreeMap<>();
+        double y = row.laneOut();
+        Map<Integer, List<Double>> ends = new TreeMap<>();
         for (GridFrame.GroupPlace place : frame.groups()) {
             GridGroup.Member owner = runningOwner(place, row);
             if (owner == null
@@ -311,21 +296,22 @@ public final class GridWires implements Routes {
                             : model.scene().traffic().ofConsumer(client, row.partition());
             int node = wire == null ? row.partition().leader() : wire.node();
             if (wire != null && wire.isCut()) {
-                marks.cut(place.frame().x() + INSET, y);
+                marks.cut(place.frame().x() + INSET, row.hasLanes() ? y - RISE : y);
             }
-            if (row.isLarge() && frame.hasColumn(node) && model.scene().isUp(node)) {
-                ends.merge(node, place.frame().x(), Math::max);
+            if (row.hasLanes() && frame.hasColumn(node) && model.scene().isUp(node)) {
+                ends.computeIfAbsent(node, _ -> new ArrayList<>()).add(place.frame().x());
                 if (wire != null) {
                     marks.end(wire, new Point(frame.column(node).centreX(), y));
                 }
             }
         }
-        Paint paint = paint(row, model.scene().episode().isFollowed(row.partition().id(), false));
-        ends.forEach((node, end) -> {
+        WireLook look = look(row, model.scene().episode().isFollowed(row.partition().id(), false));
+        ends.forEach((node, groups) -> {
             Box cells = frame.cells(row, node);
             OffsetWindow window = windows.of(row, cells, node);
             long offset = readOffset(row.partition(), node);
-            Point turn = new Point(before(window, offset), y);
+            Point turn =
+                    new Point(row.isLarge() ? before(window, offset) : cells.right() - INSET, y);
             if (node == row.partition().leader()
                     && model.scene().shownGroups().shown(row.partition().id()).size() <= 1) {
                 wireStarts.put(row.partition().id(), turn.x());
@@ -333,15 +319,23 @@ public final class GridWires implements Routes {
             // Draw the wire last, so that it takes no space from the marks right above it.
             placer.addLast(() -> {
                 ShapeKey key = ShapeKey.ofWire("", false, row.partition().id(), node);
-                drawing.add(key, path(List.of(turn, new Point(end, y)), paint, Shape.Dash.SOLID));
-                head(drawing, placer, key, new Point(frame.readers().x() - 1, y), paint);
-                // The wire of a group that reads older records than those in view comes from the
-                // edge.
-                if (offset >= window.from() && cells.y() > row.laneIn()) {
-                    drawing.add(
-                            key.part("end"),
-                            wireToCells(placer.taken(), turn, cells.bottom(), paint));
-                }
+                double bend = frame.readers().x() - GridFrame.GROUP_GAP + GridFrame.GAP;
+                drawing.add(
+                        key,
+                        look.path(
+                                List.of(
+                                        turn,
+                                        new Point(bend, y),
+                                        new Point(bend, y - RISE),
+                                        new Point(Collections.max(groups) - 1, y - RISE))));
+                groups.forEach(
+                        x -> drawing.add(key.head(), look.headRight(new Point(x - 1, y - RISE))));
+                // The wire of a group that reads older records than those in view leaves the box.
+                double from =
+                        offset >= window.from() || !row.isLarge()
+                                ? cells.bottom()
+                                : row.box(cells).bottom();
+                drawing.add(key.part("end"), look.path(upToCells(placer.taken(), turn, from)));
             });
         });
     }
@@ -378,12 +372,12 @@ public final class GridWires implements Routes {
 
     /// The part of a wire between its lane and the cells. It ends before the first label on its
     /// way.
-    private static Shape wireToCells(TakenPlaces taken, Point turn, double goal, Paint paint) {
-        double y = goal;
-        for (Box text : taken.textsIn(Box.around(turn.x(), turn.y(), turn.x(), goal, 1))) {
-            y = goal > turn.y() ? Math.min(y, text.y()) : Math.max(y, text.bottom());
-        }
-        return path(List.of(turn, new Point(turn.x(), y)), paint, Shape.Dash.SOLID);
+    private static List<Point> upToCells(TakenPlaces taken, Point turn, double goal) {
+        double y =
+                taken.textsIn(Box.around(turn.x(), turn.y(), turn.x(), goal, 1)).stream()
+                        .mapToDouble(Box::bottom)
+                        .reduce(goal, Math::max);
+        return List.of(turn, new Point(turn.x(), Math.min(y, turn.y())));
     }
 
     /// The left edge of the last group that reads a row; 0 for none.
@@ -396,47 +390,34 @@ public final class GridWires implements Routes {
     }
 
     /// A producer's wire is amber while it ends at a cut, or at a broker that does not work.
-    private Paint paintOf(ClientTraffic.Wire wire, GridRow row) {
+    private WireLook lookOf(ClientTraffic.Wire wire, GridRow row) {
         NodeView broker = model.scene().snapshot().node(wire.node());
-        return wire.isCut() || (broker != null && model.scene().stateOf(broker).isTrouble())
-                ? Paint.of(Colour.WARNING)
-                : paint(row);
-    }
-
-    private Paint paint(GridRow row) {
-        return paint(row, model.scene().episode().isFollowed(row.partition().id(), true));
+        if (broker == null || !broker.isUp()) {
+            return WireLook.TO_DEAD_BROKER;
+        }
+        return wire.isCut() || model.scene().stateOf(broker).isTrouble()
+                ? WireLook.STUCK
+                : look(row, model.scene().episode().isFollowed(row.partition().id(), true));
     }
 
     /// @param isFollowed whether the phase of an episode is about this wire
-    private Paint paint(GridRow row, boolean isFollowed) {
+    private WireLook look(GridRow row, boolean isFollowed) {
         return isFollowed || model.scene().details().ofWires(row.partition().id())
-                ? paint(row, SHARE)
-                : BUS;
+                ? WireLook.strong(hue(row))
+                : WireLook.quiet(hue(row));
     }
 
-    private static double width(Paint paint) {
-        return paint.equals(BUS) ? QUIET_WIDTH : WIDTH;
-    }
-
-    private Paint paint(GridRow row, double share) {
-        return Paint.mix(Colour.hue(model.scene().hue(row.partition().id())), share, Colour.STAGE);
-    }
-
-    private static Shape path(List<Point> way, Paint paint, Shape.Dash dash) {
-        return new Shape.Path(
-                way.stream().map(Point::x).toList(),
-                way.stream().map(Point::y).toList(),
-                width(paint),
-                paint,
-                dash);
+    private int hue(GridRow row) {
+        return model.scene().hue(row.partition().id());
     }
 
     /// The bounds of the cell `after` positions past the last record of a broker's log, limited to
-    /// the visible cells. For a thin row, the left edge of its cells.
+    /// the visible cells. For a thin row, the place at which its wire arrives.
     private Box last(GridRow row, int broker, int after) {
         Box cells = frame.cells(row, broker);
         if (!row.isLarge()) {
-            return new Box(cells.x(), cells.y(), 0, cells.height());
+            return new Box(
+                    row.hasLanes() ? cells.centreX() : cells.x(), cells.y(), 0, cells.height());
         }
         OffsetWindow window = windows.of(row, cells, broker);
         ReplicaView log = row.partition().log(broker);
@@ -469,7 +450,7 @@ public final class GridWires implements Routes {
         }
         Box place = last(row, broker, 1);
         List<Point> way = fromProducer(client, id, new Point(place.right(), row.laneIn()));
-        if (row.isLarge()) {
+        if (row.hasLanes()) {
             way.add(new Point(place.right(), place.centreY()));
         }
         return Route.through(way);
@@ -524,8 +505,18 @@ public final class GridWires implements Routes {
         return frame.groups().stream()
                 .filter(place -> place.readers().clients().contains(client))
                 .findFirst()
-                .map(place ->
-                        Route.through(List.of(start, new Point(place.frame().x(), start.y()))))
+                .map(place -> {
+                    double bend = frame.readers().x() - GridFrame.GROUP_GAP + GridFrame.GAP;
+                    double y = start.y() - (row.hasLanes() ? RISE : 0);
+                    return Route.through(
+                            Stream.of(
+                                            start,
+                                            new Point(bend, start.y()),
+                                            new Point(bend, y),
+                                            new Point(place.frame().x(), y))
+                                    .distinct()
+                                    .toList());
+                })
                 .orElse(null);
     }
 
@@ -561,7 +552,14 @@ public final class GridWires implements Routes {
             return List.of();
         }
         double y = frame.cells(row, follower).bottom() + CopyWires.BELOW;
-        return List.of(new Shape.Line(route.at(0).x(), y, route.at(1).x(), y, 1, paint(row)));
+        return List.of(
+                new Shape.Line(
+                        route.at(0).x(),
+                        y,
+                        route.at(1).x(),
+                        y,
+                        1,
+                        look(row, model.scene().episode().isFollowed(id, true)).paint()));
     }
 
     @Override
@@ -569,7 +567,7 @@ public final class GridWires implements Routes {
         GridRow row = frame.row(id);
         return row != null
                 && row.isLarge()
-                && frame.level() != ZoomLevel.LANES
+                && !row.hasSmallCells()
                 && model.scene().details().ofStage();
     }
 

@@ -49,16 +49,8 @@ final class GroupColumns {
     /// The vertical step between the candidate positions of a line on a card.
     private static final double STEP = 9;
 
-    private static final double NAMES_LINE = 15;
-
-    /// The width for a "+3" after a name.
-    private static final double MORE_WIDTH = 22;
-
     private static final double WASH = 0.05;
     private static final double SPARE_WIDTH_MIN = 62;
-
-    /// The width that a thin row keeps free for its lag.
-    private static final double LAG_WIDTH = 44;
 
     /// The share of a line that a name may take beside a note.
     private static final double NAME_SHARE = 0.58;
@@ -206,7 +198,10 @@ final class GroupColumns {
         } else {
             first = stateOf(group).drawSymbol(drawing, first);
         }
-        double room = hasTwoLines ? first.width() : first.width() * NAME_SHARE;
+        boolean needsNote =
+                group.notes().stream()
+                        .anyMatch(each -> each.isReferenced() || each.look() != Note.Look.QUIET);
+        double room = hasTwoLines || !needsNote ? first.width() : first.width() * NAME_SHARE;
         String title =
                 group.titles().stream()
                         .filter(each -> drawing.width(each, TextStyle.TITLE) <= room)
@@ -239,8 +234,12 @@ final class GroupColumns {
         Member owner = Objects.requireNonNull(assignment(group, first)).owner();
         Paint on = owner == null ? Paint.of(Colour.WARNING_CARD) : ground(owner, group);
         Box line =
-                first.isLarge()
-                        ? new Box(inner.x(), card.y() + 2, inner.width(), LINE)
+                first.isLarge() || MemberNames.standsAboveLag(first)
+                        ? new Box(
+                                inner.x(),
+                                card.y() + (first.isLarge() ? 2 : 1),
+                                inner.width(),
+                                LINE)
                         : first.cells(inner);
         List<Place> free = freeLines(rows, card, line, on);
         boolean hasDetails = owner != null && card(owner, group, card);
@@ -251,7 +250,7 @@ final class GroupColumns {
         }
         List<Place> ofHead =
                 Stream.concat(Stream.of(Place.leftIn(line, on)), free.stream()).toList();
-        double headEnd = card.bottom();
+        double firstBar = card.bottom();
         List<GridRow> calm = new ArrayList<>();
         for (GridRow row : rows) {
             addUnownedNote(
@@ -264,25 +263,45 @@ final class GroupColumns {
                             ShapeKey.ofGroup(group.name()).part(row.partition().id().toString()))) {
                 bar = row(group, row, inner, free, on, calm);
             }
-            if (bar != null && rows.size() > 1) {
-                headEnd = Math.min(headEnd, bar.y());
+            if (bar != null) {
+                firstBar = Math.min(firstBar, bar.y());
             }
         }
         nameRows(calm, inner);
         if (owner != null) {
             Box rest = owner.look().drawSymbol(drawing, line);
             double nameWidth =
-                    owner.names().size() > 1
-                            ? names(owner, first, rest, card, on)
-                            : name(owner, first, rest, on);
+                    new MemberNames(drawing, owner, first, rowNotes(group, first), on)
+                            .draw(rest, card);
             if (hasDetails) {
                 Box title =
                         first.isLarge()
                                 ? buttons(owner, rest, nameWidth, first.height() >= 5 * LINE)
                                 : rest;
-                details(owner, title, card, free, headEnd);
+                details(owner, title, card, free, rows.size() > 1 ? firstBar : card.bottom());
+                Box belowName =
+                        new Box(
+                                inner.x(),
+                                line.bottom(),
+                                inner.width(),
+                                Math.min(firstBar, first.bottom()) - line.bottom());
+                if (first.isLarge()) {
+                    placer.addLast(() ->
+                            new ReadRecords(drawing, placer.taken(), group.colour(), on)
+                                    .draw(owner.read(), belowName));
+                }
             }
         }
+    }
+
+    private static List<Note> rowNotes(GridGroup group, GridRow row) {
+        return Objects.requireNonNull(assignment(group, row)).notes().get();
+    }
+
+    private static Box lagLine(GridRow row, Box inner) {
+        return MemberNames.standsAboveLag(row)
+                ? new Box(inner.x(), row.bottom() - LINE - 4, inner.width(), LINE - 2)
+                : row.lastLine(inner);
     }
 
     /// The candidate places for notes on a card, below the line of the name.
@@ -334,7 +353,7 @@ final class GroupColumns {
         Assignment own = Objects.requireNonNull(assignment(group, row));
         List<Place> inRow =
                 Stream.concat(
-                                Stream.of(Place.rightIn(row.lastLine(inner), on)),
+                                Stream.of(Place.rightIn(lagLine(row, inner), on)),
                                 free.reversed().stream()
                                         .filter(it ->
                                                 it.line().y() >= row.top()
@@ -352,64 +371,6 @@ final class GroupColumns {
                 .filter(note -> note.look() == Note.Look.FILLED_PILL)
                 .forEach(note -> placer.add(note, inRow));
         return bar;
-    }
-
-    /// Writes the member's name, and returns its width.
-    private double name(Member owner, GridRow first, Box line, Paint on) {
-        TextStyle style = first.isLarge() ? TextStyle.TITLE : TextStyle.SMALL_STRONG;
-        String name =
-                drawing.fitName(
-                        owner.name(), line.width() - (first.isLarge() ? 0 : LAG_WIDTH), style);
-        write(line, name, style, colour(owner), on);
-        return drawing.width(name, style);
-    }
-
-    /// Lists the members that share a card, on as many lines as its first row has room for. The
-    /// last line counts those that are left out.
-    ///
-    /// @return the width of the first line
-    private double names(Member owner, GridRow first, Box line, Box card, Paint on) {
-        TextStyle style = first.isLarge() ? TextStyle.STRONG : TextStyle.SMALL_STRONG;
-        double width = line.width() - (first.isLarge() ? 0 : LAG_WIDTH);
-        int lines =
-                first.isLarge()
-                        ? Math.clamp(
-                                (long)
-                                                ((Math.min(card.bottom(), first.bottom())
-                                                                - line.y())
-                                                        / NAMES_LINE)
-                                        - 2,
-                                1,
-                                owner.names().size())
-                        : 1;
-        List<String> rest =
-                owner.names().stream()
-                        .map(each ->
-                                drawing.fitName(
-                                        each,
-                                        owner.names(),
-                                        width - (owner.names().size() > lines ? MORE_WIDTH : 0),
-                                        style))
-                        .toList();
-        for (int i = 0; i < lines && !rest.isEmpty(); i++) {
-            int count = rest.size();
-            while (count > 1 && drawing.width(listed(rest, count, i == lines - 1), style) > width) {
-                count--;
-            }
-            write(
-                    new Box(line.x(), line.y() + i * NAMES_LINE, width, line.height()),
-                    listed(rest, count, i == lines - 1),
-                    style,
-                    Colour.TEXT,
-                    on);
-            rest = rest.subList(count, rest.size());
-        }
-        return width;
-    }
-
-    private static String listed(List<String> names, int count, boolean countsRest) {
-        return String.join(", ", names.subList(0, count))
-                + (countsRest && count < names.size() ? " +" + (names.size() - count) : "");
     }
 
     /// In a lesson, writes the partition's name into each row without a bar or a lag, to explain

@@ -14,21 +14,25 @@ import java.util.stream.Stream;
 
 /// The heights of the parts of a large row. From top to bottom it has the lane of the producers, a
 /// line for labels, the cells, the lines for marks, and the lane of the consumers.
-///
-/// @param replicas 0 unless the columns are too narrow for named cells. Then the replicas have
-///   small cells in a band of this height, and the leader's log lies below it, across all columns
-record LargeRow(double replicas, double cell, LogLines lines) {
+record LargeRow(double cell, LogLines lines) {
     static final double WORDS = 21;
-    static final double REPLICAS = 42;
 
-    /// The height of both lanes together.
-    private static final double LANES = 7;
+    /// The least height above the labels and below the marks: a lane, and the padding of the box.
+    static final double ABOVE = 4;
+
+    private static final double BELOW = 3;
+
+    /// With this much more height, both lanes keep a good distance from the boxes.
+    static final double FOR_LANES = 6;
 
     private static final double LINE = 18;
     private static final double CELL_MIN = 20;
     private static final double CELL_GOOD = 24;
     private static final double CELL_WITH_VALUE = 31;
     private static final double CELL_MAX = 40;
+
+    /// A row whose replicas have only a label and small cells.
+    static final LargeRow SMALL = new LargeRow(CELL_MIN, LogLines.NONE);
 
     /// The parts that a row gains as its height grows, in that order.
     private enum Part {
@@ -64,7 +68,7 @@ record LargeRow(double replicas, double cell, LogLines lines) {
                     Part.TALL_CELL);
 
     /// All heights that a row can have, the lowest first.
-    static List<LargeRow> sizes(StageScene scene, boolean isSpread, boolean hasWideCells) {
+    static List<LargeRow> sizes(StageScene scene, boolean hasWideCells) {
         LogLines most = MarkRoom.ROOMY.of(scene);
         // In free play a log has the marks of one group, so another group changes no height.
         boolean hasOneGroup =
@@ -74,19 +78,18 @@ record LargeRow(double replicas, double cell, LogLines lines) {
                 hasOneGroup ? (MarkRoom.hasAclLine(scene) ? 2 : 1) : MarkRoom.FLAGS.lines(scene);
         boolean hasBars = scene.has(Feature.ALL_BARS) && !scene.isNarrow();
         Set<Part> has = EnumSet.noneOf(Part.class);
-        List<LargeRow> sizes = new ArrayList<>(List.of(with(has, most, count, isSpread, hasBars)));
+        List<LargeRow> sizes = new ArrayList<>(List.of(with(has, most, count, hasBars)));
         for (Part part : hasWideCells ? OF_WIDE_CELLS : List.of(Part.values())) {
             if ((part != Part.EPOCHS || scene.has(Feature.EPOCH_COLOURS))
                     && (part != Part.SHARE_LINES || !hasOneGroup)) {
                 has.add(part);
             }
-            sizes.add(with(has, most, count, isSpread, hasBars));
+            sizes.add(with(has, most, count, hasBars));
         }
         return sizes;
     }
 
-    private static LargeRow with(
-            Set<Part> has, LogLines most, int count, boolean isSpread, boolean hasBars) {
+    private static LargeRow with(Set<Part> has, LogLines most, int count, boolean hasBars) {
         double cell = has.contains(Part.GOOD_CELL) ? CELL_GOOD : CELL_MIN;
         cell = has.contains(Part.VALUES) ? CELL_WITH_VALUE : cell;
         int lines =
@@ -98,7 +101,6 @@ record LargeRow(double replicas, double cell, LogLines lines) {
         lines = has.contains(Part.OTHER_LINES) ? count : lines;
         boolean hasShares = has.contains(Part.SHARE_LINES);
         return new LargeRow(
-                isSpread ? REPLICAS : 0,
                 has.contains(Part.TALL_CELL) ? CELL_MAX : cell,
                 new LogLines(
                         WORDS,
@@ -123,6 +125,6 @@ record LargeRow(double replicas, double cell, LogLines lines) {
     }
 
     double height() {
-        return replicas + WORDS + cell + lines.below() + LANES;
+        return ABOVE + WORDS + cell + lines.below() + BELOW;
     }
 }

@@ -81,17 +81,20 @@ final class ReplicaCells {
         if (row.isFolded() || !model.shows(node.id(), partition)) {
             return;
         }
-        boolean isInBand = row.isSpread() && row.spreadBroker() != node.id();
-        Box column = GridFrame.inner(frame.column(node.id()));
-        Box whole =
-                row.isSpread()
-                        ? row.band(column).union(row.belowBand(column))
-                        : row.isLarge() ? cells.union(row.labelLine(cells)) : cells;
-        if (row.isSpread() && !isInBand) {
-            panel(row, node);
+        GridRow inset = row.insetBroker() == node.id() ? row.inset() : null;
+        Box whole = row.isLarge() ? cells.union(row.labelLine(cells)) : cells;
+        if (inset != null) {
+            new Insets(grid).draw(row, inset, node);
         }
         if (isHeld(partition, node)) {
-            grid.below().add(PartState.STUCK.plate(whole.inset(-3), RADIUS, false));
+            grid.below()
+                    .add(
+                            PartState.STUCK.plate(
+                                    row.hasLanes()
+                                            ? row.box(frame.column(node.id()))
+                                            : whole.inset(-3),
+                                    RADIUS,
+                                    false));
         }
         if (model.isSelected(new Replication(model.scene(), partition).replica(node.id()))) {
             Box ring = cells.inset(-2);
@@ -122,10 +125,11 @@ final class ReplicaCells {
         }
         // The elements of records lie on top of the replica's.
         int below = drawing.elementCount();
-        if (isInBand) {
-            records(row, node, row.belowBand(cells), LogLines.NONE, signs);
+        if (inset != null) {
+            smallCells(row, node);
+            records(inset, node, signs);
         } else if (row.isLarge()) {
-            records(row, node, row.labelLine(cells), row.parts().lines(), signs);
+            records(row, node, signs);
         } else {
             thin.draw(row, node, signs);
         }
@@ -143,88 +147,47 @@ final class ReplicaCells {
                 && new Replication(model.scene(), partition).isStopped(node.id());
     }
 
-    /// Draws the background of a leader's log that lies across all columns. Its tab stands in the
-    /// leader's column, with small cells like the followers'.
-    private void panel(GridRow row, NodeView node) {
-        Box all = frame.allBrokers();
-        Box panel =
-                new Box(
-                        all.x() + 2,
-                        row.laneIn(),
-                        all.width() - 4,
-                        row.laneOut() - row.laneIn() + 1);
-        Box band = row.band(GridFrame.inner(frame.column(node.id())));
-        Box tab =
-                new Box(
-                        band.x() - 3,
-                        band.y() - 3,
-                        band.width() + 6,
-                        panel.y() - band.y() + 3 + RADIUS);
-        Paint on = grid.ground(node);
-        Paint edge =
-                Paint.of(
-                        node.isUp()
-                                ? Colour.hue(model.scene().hue(row.partition().id()))
-                                : Colour.DEAD_BORDER);
-        drawing.add(new Shape.Plate(panel, RADIUS, on, edge, 1, Shape.Dash.SOLID));
-        drawing.add(
-                new Shape.Path(
-                        List.of(tab.x(), tab.x(), tab.right(), tab.right()),
-                        List.of(panel.y(), tab.y(), tab.y(), panel.y()),
-                        1,
-                        edge,
-                        Shape.Dash.SOLID));
+    /// Draws the role and the small cells of a replica whose marks are in the inset.
+    private void smallCells(GridRow row, NodeView node) {
+        Box cells = frame.cells(row, node.id());
+        role(row, node)
+                .ifPresent(note ->
+                        placer.add(
+                                note.referenced(true),
+                                List.of(Place.leftIn(row.labelLine(cells), grid.ground(node)))));
         ReplicaView log = row.partition().log(node.id());
-        if (log != null) {
-            OffsetWindow window = windows.of(row, band);
+        if (log == null || log.logEndOffset() == log.logStartOffset()) {
+            noRecords(node, cells);
+        } else {
+            OffsetWindow window = windows.of(row, cells, node.id());
             new LogDrawing(
                             grid.logs().briefRow(node, row.partition(), log, window),
                             new LogTrack(
-                                    drawing, grid.palette(), band, window, on, new ReplicaWords()))
+                                    drawing,
+                                    grid.palette(),
+                                    cells,
+                                    window,
+                                    grid.ground(node),
+                                    new ReplicaWords()))
                     .draw(RecordHighlight.NONE);
         }
-        drawing.add(
-                new DrawnElement(
-                        "log-" + row.partition().id(),
-                        DrawnElement.Role.PARTITION,
-                        row.partition().id().toString(),
-                        "",
-                        "",
-                        panel,
-                        new Replication(model.scene(), row.partition()).subject()));
     }
 
-    /// The lines for marks on a replica, the best first. On a narrow stage, a log that lies across
-    /// all columns names its broker, and has these marks in that broker's column.
-    private List<Box> title(GridRow row, NodeView node, Box words) {
-        if (!frame.isCompact()
-                || !row.isSpread()
-                || row.spreadBroker() != node.id()
-                || model.joinsBrokers()) {
-            return List.of(words);
-        }
-        Subject replica = new Replication(model.scene(), row.partition()).replica(node.id());
-        placer.add(
-                Note.of(
-                        "home-" + row.partition().id(),
-                        Note.Look.QUIET,
-                        SignMeaning.ofWords(Colour.MUTED, replica),
-                        say("on broker %s", node.id())),
-                List.of(Place.leftIn(words, grid.ground(node))));
-        return List.of(row.labelLine(GridFrame.inner(frame.column(node.id()))), words);
+    private Optional<Note> role(GridRow row, NodeView node) {
+        return new RoleRule(new Replication(model.scene(), row.partition()))
+                .notableRole(node)
+                .or(() -> roleLabelOfFirstRow(row, node))
+                .filter(_ -> !model.joinsBrokers() && !row.isInset());
     }
 
-    private void records(
-            GridRow row, NodeView node, Box words, LogLines lines, ReplicaWords signs) {
+    private void records(GridRow row, NodeView node, ReplicaWords signs) {
+        Box words = row.labelLine(frame.cells(row, node.id()));
+        LogLines lines = row.parts().lines();
         PartitionView partition = row.partition();
         Box cells = frame.cells(row, node.id());
         Replication replication = new Replication(model.scene(), partition);
-        Optional<Note> role =
-                new RoleRule(replication)
-                        .notableRole(node)
-                        .or(() -> roleLabelOfFirstRow(row, node))
-                        .filter(_ -> !model.joinsBrokers());
-        List<Place> ofRole = placesOfRole(row, node, words);
+        Optional<Note> role = role(row, node);
+        List<Place> ofRole = List.of(Place.leftIn(words, grid.ground(node)));
         ReplicaView log = partition.log(node.id());
         if (log == null) {
             withoutLog(replication, node, cells);
@@ -259,12 +222,7 @@ final class ReplicaCells {
                                 ofRole));
         LinesAroundLog around =
                 new LogMarks(model.scene(), model.contents(), placer, drawnElsewhere())
-                        .add(
-                                partition,
-                                drawn,
-                                title(row, node, words),
-                                lines,
-                                model.marked(partition.id()));
+                        .add(partition, drawn, List.of(words), lines, model.marked(partition.id()));
         if (leads) {
             otherGroups(row, drawn, around);
         }
@@ -294,12 +252,6 @@ final class ReplicaCells {
         return isFirst && node.isUp() && !model.scene().details().ofStage() && rule.hasLabel(node)
                 ? Optional.of(rule.role(node))
                 : Optional.empty();
-    }
-
-    private List<Place> placesOfRole(GridRow row, NodeView node, Box words) {
-        Box first =
-                row.isSpread() ? row.belowBand(GridFrame.inner(frame.column(node.id()))) : words;
-        return Stream.of(first, words).map(line -> Place.leftIn(line, grid.ground(node))).toList();
     }
 
     private void withoutLog(Replication replication, NodeView node, Box cells) {

@@ -17,6 +17,7 @@ import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.signs.GridMeasure;
 import dev.vitrine.picture.signs.Note;
 import dev.vitrine.picture.signs.Owners;
 import dev.vitrine.picture.signs.Place;
@@ -57,6 +58,25 @@ record RowLabels(Grid grid) {
                             });
                 }
             }
+        }
+        if (grid.model().scene().rowsAhead() > 0
+                || grid.frame().rows().stream().anyMatch(GridRow::isFolded)) {
+            // These rows have no extent of their own.
+            Box labels = grid.frame().labels();
+            double y =
+                    grid.model().scene().rowsAhead() > 0
+                            ? grid.frame().rowsBottom()
+                            : grid.frame().rows().getLast().bottom();
+            grid.above()
+                    .add(
+                            new DrawnElement(
+                                            "end-of-rows",
+                                            DrawnElement.Role.SIGN,
+                                            "",
+                                            "",
+                                            "",
+                                            new Box(labels.x(), y, 0, 0))
+                                    .with(new GridMeasure.EndOfRows()));
         }
     }
 
@@ -149,24 +169,7 @@ record RowLabels(Grid grid) {
         }
         for (Note note : notes) {
             if (grid.frame().isCompact()) {
-                Box all = GridFrame.inner(grid.frame().allBrokers());
-                grid.placer()
-                        .add(
-                                note,
-                                Stream.concat(
-                                                row.isSpread() ? Stream.of(all) : Stream.empty(),
-                                                grid.frame().brokers().stream()
-                                                        .map(node ->
-                                                                GridFrame.inner(
-                                                                                grid.frame()
-                                                                                        .column(
-                                                                                                node
-                                                                                                        .id()))
-                                                                        .inset(2)))
-                                        .map(it ->
-                                                Place.rightIn(
-                                                        row.labelLine(it), Paint.of(Colour.CARD)))
-                                        .toList());
+                grid.placer().add(note, placesOnPhone(row));
             } else if (row.isLarge()) {
                 // Above the name, a note would seem to belong to the row before.
                 Box beside = new Box(line.x(), y - LINE / 2, box.x() - APART - line.x(), LINE);
@@ -193,6 +196,19 @@ record RowLabels(Grid grid) {
                             new Box(cells.x(), box.y(), cells.width(), box.height()),
                             new Subject.OfPartition(id.topic(), id.partition())));
         }
+    }
+
+    /// A phone has no room beside a row's number. So a note stands in the inset, or in the row.
+    private List<Place> placesOnPhone(GridRow row) {
+        GridFrame frame = grid.frame();
+        return Stream.concat(
+                        Stream.ofNullable(row.inset()).map(inset -> Insets.titleLine(frame, inset)),
+                        frame.brokers().stream()
+                                .map(node ->
+                                        row.labelLine(
+                                                GridFrame.inner(frame.column(node.id())).inset(2))))
+                .map(line -> Place.rightIn(line, Paint.of(Colour.CARD)))
+                .toList();
     }
 
     /// Draws a label right-aligned in the label column, and returns its bounds.

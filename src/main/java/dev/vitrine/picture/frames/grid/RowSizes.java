@@ -11,10 +11,23 @@ import java.util.List;
 import java.util.Set;
 
 /// The partitions that get a large row in the grid, and the heights of large and thin rows.
-record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, double thinPitch) {
+///
+/// @param largePitch the height of a large row, or of its inset without the title
+/// @param abovePitch the height of a row that has an inset; 0 if large rows need none
+record RowSizes(
+        Set<TopicPartition> large,
+        LargeRow parts,
+        double largePitch,
+        double thinPitch,
+        double abovePitch) {
     static final double THIN_MIN = 16;
     private static final double THIN_GOOD = 22;
     private static final double THIN_MAX = 30;
+
+    private static final double ABOVE_MIN = LargeRow.SMALL.height() + LargeRow.FOR_LANES;
+
+    /// From this number on, the rows take the whole height of a wide stage.
+    private static final int FILLING_ROWS_MIN = 3;
 
     /// The most extra height of a large row that has all its parts.
     private static final double PADDING = 22;
@@ -23,9 +36,18 @@ record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, do
     ///
     /// @param rows the number of rows, including those that the chapter will add
     /// @param sizes the possible sizes of a large row, from [LargeRow#sizes]
-    record Room(double height, int rows, List<LargeRow> sizes) {
+    /// @param hasInsets whether a large row has small cells, and its parts in an inset
+    /// @param isNarrow whether the grid takes only the height that it needs
+    record Room(
+            double height, int rows, List<LargeRow> sizes, boolean hasInsets, boolean isNarrow) {
+
+        /// The height that a large row needs beside its parts.
+        private double beside() {
+            return hasInsets ? ABOVE_MIN + Insets.HEAD : 0;
+        }
+
         private double pitch(int large, double thin) {
-            return Math.floor((height - (rows - large) * thin) / Math.max(1, large));
+            return Math.floor((height - (rows - large) * thin) / Math.max(1, large)) - beside();
         }
 
         /// The height of a single large row. The row gets its spare line, unless only that line
@@ -36,7 +58,7 @@ record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, do
         }
 
         boolean fits(int large) {
-            return pitch(large, THIN_MIN) >= (large == 0 ? 0 : sizes.getFirst().height());
+            return large == 0 || pitch(large, THIN_MIN) >= sizes.getFirst().height();
         }
 
         boolean fitsWell(int large) {
@@ -44,36 +66,53 @@ record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, do
         }
 
         /// Divides the height among large and thin rows.
-        ///
-        /// @param kept the minimum number of large rows to reserve height for
-        RowSizes with(Collection<TopicPartition> large, int kept) {
-            int count = Math.min(rows, Math.max(kept, large.size()));
-            double good = LargeRow.good(sizes);
-            boolean isTight = fits(count) && (count > 1 || rows == 1);
-            double pitch =
-                    Math.clamp(
-                            pitch(count, THIN_GOOD),
-                            isTight
-                                    ? Math.min(
-                                            good,
-                                            Math.max(
-                                                    sizes.getFirst().height(),
-                                                    pitch(count, THIN_MIN)))
-                                    : singleLargeRowPitch(pitch(count, THIN_MIN), good),
-                            sizes.getLast().height() + PADDING);
+        RowSizes with(Collection<TopicPartition> large) {
+            int count = Math.min(rows, large.size());
+            boolean fills = !isNarrow && rows >= FILLING_ROWS_MIN;
+            double pitch = Math.max(leastPitch(count), pitch(count, THIN_GOOD));
+            double most = sizes.getLast().height() + (hasInsets ? LargeRow.FOR_LANES : PADDING);
+            double largePitch =
+                    fills && count == rows && !hasInsets ? pitch : Math.min(pitch, most);
+            // The lanes get their distance before a row gets more than its good parts.
+            double forParts =
+                    Math.clamp(LargeRow.good(sizes), largePitch - LargeRow.FOR_LANES, largePitch);
             LargeRow parts =
                     sizes.reversed().stream()
-                            .filter(each -> each.height() <= pitch)
+                            .filter(each -> each.height() <= forParts)
                             .findFirst()
                             .orElseThrow();
+            double thin =
+                    Math.floor(
+                            (height - count * (largePitch + beside())) / Math.max(1, rows - count));
+            double thinPitch = Math.clamp(thin, THIN_MIN, fills ? Double.MAX_VALUE : THIN_MAX);
+            if (!hasInsets) {
+                return new RowSizes(new HashSet<>(large), parts, largePitch, thinPitch, 0);
+            }
+            // If the height allows it, all rows above the insets are alike.
+            double small = ABOVE_MIN;
+            double alike =
+                    Math.floor((height - count * (largePitch + Insets.HEAD)) / Math.max(1, rows));
+            double above =
+                    Math.clamp(
+                            alike,
+                            small,
+                            fills ? Double.MAX_VALUE : small + (isNarrow ? 0 : PADDING));
             return new RowSizes(
                     new HashSet<>(large),
                     parts,
-                    pitch,
-                    Math.clamp(
-                            Math.floor((height - count * pitch) / Math.max(1, rows - count)),
-                            THIN_MIN,
-                            THIN_MAX));
+                    largePitch,
+                    alike >= small ? above : thinPitch,
+                    above);
+        }
+
+        /// Thin rows get less than their good height before large rows get less than this.
+        private double leastPitch(int count) {
+            double good = LargeRow.good(sizes);
+            double free = pitch(count, THIN_MIN);
+            boolean isTight = fits(count) && (count > 1 || rows == 1);
+            return isTight
+                    ? Math.min(good, Math.max(sizes.getFirst().height(), free))
+                    : singleLargeRowPitch(free, good);
         }
     }
 
@@ -104,7 +143,20 @@ record RowSizes(Set<TopicPartition> large, LargeRow parts, double largePitch, do
         return !line.isFolded() && large.contains(line.partitions().getFirst().id());
     }
 
+    boolean hasInset(GridLine line) {
+        return abovePitch > 0 && isLarge(line);
+    }
+
+    /// The height of a row without its inset.
+    double rowPitch(GridLine line) {
+        return hasInset(line) ? abovePitch : isLarge(line) ? largePitch : thinPitch;
+    }
+
+    double insetPitch(GridLine line) {
+        return hasInset(line) ? Insets.HEAD + largePitch : 0;
+    }
+
     double pitch(GridLine line) {
-        return isLarge(line) ? largePitch : thinPitch;
+        return rowPitch(line) + insetPitch(line);
     }
 }

@@ -18,7 +18,6 @@ import dev.vitrine.picture.scene.Feature;
 import dev.vitrine.picture.scene.ReferencedRows;
 import dev.vitrine.picture.scene.Replication;
 import dev.vitrine.picture.scene.StageScene;
-import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.signs.Anchor;
@@ -71,7 +70,7 @@ public final class RowWindows {
     private final StageScene scene;
     private final StageLogs logs;
     private final GridModel model;
-    private final ZoomLevel level;
+
     private final Map<TopicPartition, Optional<Range>> named = new HashMap<>();
 
     /// The width of the chapter's longest key on a cell. The next fields are the width of its
@@ -82,9 +81,8 @@ public final class RowWindows {
     private final double valueWidth;
     private final long expected;
 
-    RowWindows(GridModel model, ZoomLevel level, StageLogs logs) {
+    RowWindows(GridModel model, StageLogs logs) {
         this.model = model;
-        this.level = level;
         this.logs = logs;
         this.scene = model.scene();
         ExpectedLogs coming = scene.chapterNeeds().logs();
@@ -110,7 +108,7 @@ public final class RowWindows {
         PartitionView partition = row.partition();
         Range meant =
                 named.computeIfAbsent(partition.id(), _ -> namedOffsets(partition)).orElse(null);
-        boolean isSmall = level == ZoomLevel.LANES || cells.y() < row.laneIn();
+        boolean isSmall = row.hasSmallCells();
         boolean hasBreaks = hasSegments() && !isSmall;
         double width =
                 cells.width() + Detail.NAMED.gap() - (hasBreaks ? OffsetWindow.BREAKS_ROOM : 0);
@@ -142,8 +140,9 @@ public final class RowWindows {
                 || log.logEndOffset() == log.logStartOffset()
                 || named.getOrDefault(log.id(), Optional.empty())
                         .filter(meant ->
-                                node == row.partition().leader()
-                                        || meant.from() < log.logEndOffset())
+                                meant.from() < log.logEndOffset()
+                                        || (node == row.partition().leader()
+                                                && common.from() < log.logEndOffset()))
                         .isPresent()) {
             return common;
         }

@@ -44,19 +44,16 @@ record ControllerMarks(MarkShapes shapes, Stations stations, ShownPhase shown, D
                 : say("controller %s", controller());
     }
 
-    /// The place of the controller's mark; empty if the phase has none. A new controller gets it
-    /// when the votes have arrived.
-    Optional<Box> pill() {
+    /// Reserves the place of the controller's mark; empty if the phase has none. A new controller
+    /// gets it when the votes have arrived.
+    Optional<Box> takePill() {
         boolean isElected = shown.step() != Step.NEW_CONTROLLER || shown.hasArrived();
         return controller() >= 0 && OF_CONTROLLER.contains(shown.step()) && isElected
-                ? Optional.of(shapes.pillAt(stations.of(controller()), name()))
+                ? Optional.of(shapes.take(stations.belowPlug(controller()), name()))
                 : Optional.empty();
     }
 
-    void draw() {
-        if (pill().isEmpty()) {
-            return;
-        }
+    void draw(Box pill) {
         boolean hasWaited =
                 shown.index() > 0
                         && shown.episode().phases().get(shown.index() - 1).step()
@@ -74,11 +71,7 @@ record ControllerMarks(MarkShapes shapes, Stations stations, ShownPhase shown, D
                         && shown.episode().kind() == Episode.Kind.FAILOVER
                         && shown.step() != Step.BROKER_STOPS
                         && controller() == shown.episode().broker();
-        shapes.pill(
-                "controller",
-                stations.of(controller()),
-                name(),
-                hasFailed ? Colour.DEAD_TEXT : Colour.TEXT);
+        shapes.pill("controller", pill, name(), hasFailed ? Colour.DEAD_TEXT : Colour.TEXT);
     }
 
     /// Draws the ring of the missing heartbeat inside the silent broker, where no other broker's
@@ -88,7 +81,7 @@ record ControllerMarks(MarkShapes shapes, Stations stations, ShownPhase shown, D
         long sinceMs = Math.max(shown.episode().beganAtMs(), limits.controllerSinceMs());
         shapes.missingHeartbeat(
                 stations.inside(shown.episode().broker()),
-                stations.cards().getOrDefault(shown.episode().broker(), shapes.places().stage()),
+                stations.cards().getOrDefault(shown.episode().broker(), shapes.stage()),
                 say("no heartbeat"),
                 new Timeout(
                         Timeouts.Kind.BROKER_SESSION, sinceMs, limits.brokerSessionMs(), hasRunOut),

@@ -46,24 +46,21 @@ record CoordinatorMarks(
         return group == null ? Colour.TEXT : ClientColours.colour(group);
     }
 
-    /// The place of the coordinator's mark; empty if its broker is not on the stage.
-    Optional<Box> pill() {
-        int node = shown.phase().authority();
-        if (!stations.cards().containsKey(node)) {
-            return Optional.empty();
-        }
-        Point at =
-                parties.first(each ->
-                                each.value() instanceof SignMeaning mark
-                                        && mark.sign() == Sign.GROUP_COORDINATOR
-                                        && mark.isAbout(shown.episode().subjects().getFirst()))
-                        .map(CoordinatorMarks::centre)
-                        .orElse(stations.inside(node));
-        return Optional.of(shapes.pillAt(at, say("coordinator")));
+    /// The coordinator's label on the stage at rest; empty if it has none.
+    private Optional<Box> label() {
+        return parties.first(each ->
+                each.value() instanceof SignMeaning mark
+                        && mark.sign() == Sign.GROUP_COORDINATOR
+                        && mark.isAbout(shown.episode().subjects().getFirst()));
     }
 
-    private static Point centre(Box box) {
-        return new Point(box.centreX(), box.centreY());
+    /// Reserves the place of the coordinator's mark; empty if its broker is not on the stage.
+    Optional<Box> takePill() {
+        int node = shown.phase().authority();
+        return stations.cards().containsKey(node)
+                ? label().or(() ->
+                        Optional.of(shapes.take(stations.inside(node), say("coordinator"))))
+                : Optional.empty();
     }
 
     /// Draws a frame around the members that act in the phase.
@@ -80,20 +77,23 @@ record CoordinatorMarks(
                 .forEach(card -> shapes.frame(card, colour()));
     }
 
-    void draw() {
-        pill().ifPresent(pill -> {
-            Point above = new Point(pill.centreX(), pill.centreY() - ABOVE);
-            Subject actor = shown.phase().actors().stream().findFirst().orElse(null);
-            if (shown.step() == Step.MEMBER_IS_MISSED) {
-                drawMissingHeartbeat(new Point(pill.right() - INSIDE, above.y()));
-            } else if (shown.step() == Step.MEMBER_IS_REMOVED
-                    && actor instanceof Subject.OfClient(String member)) {
-                shapes.label("decision", above, say("removes %s", scene.nameOf(member)), colour());
-            } else if (shown.step() == Step.PLANNING && actor instanceof Subject.OfNode) {
-                shapes.label("decision", above, say("computes the assignment"), colour());
-            }
-            shapes.pill("coordinator", centre(pill), say("coordinator"), colour());
-        });
+    void draw(Box pill) {
+        Point above = new Point(pill.centreX(), pill.centreY() - ABOVE);
+        Subject actor = shown.phase().actors().stream().findFirst().orElse(null);
+        if (shown.step() == Step.MEMBER_IS_MISSED) {
+            drawMissingHeartbeat(new Point(pill.right() - INSIDE, above.y()));
+        } else if (shown.step() == Step.MEMBER_IS_REMOVED
+                && actor instanceof Subject.OfClient(String member)) {
+            shapes.label("decision", above, say("removes %s", scene.nameOf(member)), colour());
+        } else if (shown.step() == Step.PLANNING && actor instanceof Subject.OfNode) {
+            shapes.label("decision", above, say("computes the assignment"), colour());
+        }
+        if (label().isPresent()) {
+            shapes.frame(pill, colour());
+            shapes.element("coordinator", say("coordinator"), pill);
+        } else {
+            shapes.pill("coordinator", pill, say("coordinator"), colour());
+        }
     }
 
     private void drawMissingHeartbeat(Point at) {
@@ -108,7 +108,7 @@ record CoordinatorMarks(
                     .ifPresent(timeout ->
                             shapes.missingHeartbeat(
                                     at,
-                                    shapes.places().stage(),
+                                    shapes.stage(),
                                     say("no heartbeat"),
                                     timeout,
                                     input.nowMs()));

@@ -8,14 +8,20 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
+import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.TakenPlaces;
+import dev.vitrine.picture.signs.Placer;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Draws the messages of a phase, and the marks of those who wait or decide. They lie above the
 /// stage, and move in each frame.
 public final class EpisodeMarks {
+    /// A higher sign is a frame or a line, which a label may cross.
+    private static final double SIGN_HEIGHT_MAX = 32;
+
     private EpisodeMarks() {}
 
     /// Draws nothing for a watched cluster, because Vitrine has not seen its messages.
@@ -32,16 +38,14 @@ public final class EpisodeMarks {
         if (input.snapshot().isWatched()) {
             return;
         }
-        FreePlaces places =
-                new FreePlaces(
-                        new Box(0, 0, stage.width(), stage.height()), taken, stage.elements());
-        MarkShapes shapes = new MarkShapes(drawing, places);
+        Placer placer = new Placer(drawing, taken.with(drawing));
+        stage.elements().stream()
+                .filter(EpisodeMarks::isSmallMark)
+                .forEach(each -> placer.taken().reserve(each.bounds()));
+        MarkShapes shapes =
+                new MarkShapes(drawing, placer, new Box(0, 0, stage.width(), stage.height()));
         Parties parties = new Parties(stage.elements());
-        Consumer<Ways> arrows =
-                ways -> {
-                    ways.pills().forEach(places::keep);
-                    new ArrowMarks(shapes, ways, scene, shown, input).draw();
-                };
+        Consumer<Ways> arrows = ways -> new ArrowMarks(shapes, ways, scene, shown, input).draw();
         if (shown.phase().detail() instanceof PhaseDetail.OfRecord record) {
             RecordMarks marks = new RecordMarks(shapes, parties, record, shown, input);
             Stations logs = marks.stations(stations);
@@ -53,12 +57,21 @@ public final class EpisodeMarks {
             CoordinatorMarks marks =
                     new CoordinatorMarks(shapes, stations, parties, scene, shown, input);
             marks.drawFrames();
-            arrows.accept(new Ways(stations, parties, marks.pill().stream().toList(), false));
-            marks.draw();
+            Optional<Box> pill = marks.takePill();
+            arrows.accept(new Ways(stations, parties, pill.stream().toList(), false));
+            pill.ifPresent(marks::draw);
         } else {
             ControllerMarks marks = new ControllerMarks(shapes, stations, shown, input);
-            arrows.accept(new Ways(stations, parties, marks.pill().stream().toList(), false));
-            marks.draw();
+            Optional<Box> pill = marks.takePill();
+            arrows.accept(new Ways(stations, parties, pill.stream().toList(), false));
+            pill.ifPresent(marks::draw);
         }
+    }
+
+    /// Buttons and ticks consist of lines, which the placer would let a label cover.
+    private static boolean isSmallMark(DrawnElement element) {
+        return element.role() == DrawnElement.Role.BUTTON
+                || (element.role() == DrawnElement.Role.READING
+                        && element.bounds().height() <= SIGN_HEIGHT_MAX);
     }
 }

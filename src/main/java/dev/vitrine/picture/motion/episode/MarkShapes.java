@@ -11,13 +11,14 @@ import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Route.Point;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.signs.Placer;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /// Draws the basic shapes for the marks of an episode: pills, lines, arrows and heartbeats.
-record MarkShapes(DrawingBuilder drawing, FreePlaces places) {
+record MarkShapes(DrawingBuilder drawing, Placer placer, Box stage) {
 
     private static final double PILL_HEIGHT = 22;
     private static final double PILL_PADDING = 10;
@@ -29,14 +30,19 @@ record MarkShapes(DrawingBuilder drawing, FreePlaces places) {
     private static final int RING_PIECES = 24;
     private static final Paint CARD = Paint.of(Colour.CARD);
 
-    /// Draws a filled pill exactly at its place: the name of a role, or the state of a record.
-    void pill(String id, Point at, String text, Colour colour) {
-        pill(id, pillAt(at, text), text, colour, true);
+    /// Reserves the free place for a pill that is nearest to a point.
+    Box take(Point near, String text) {
+        return placer.takeNear(pillAt(near, text), stage);
+    }
+
+    /// Draws a filled pill at a place from [#take]: the name of a role, or the state of a record.
+    void pill(String id, Box box, String text, Colour colour) {
+        pill(id, box, text, colour, true);
     }
 
     /// Draws the words of a message or a decision at the nearest free place.
     void label(String id, Point near, String text, Colour colour) {
-        pill(id, places.near(pillAt(near, text)), text, colour, false);
+        pill(id, take(near, text), text, colour, false);
     }
 
     private void pill(String id, Box box, String text, Colour colour, boolean isFilled) {
@@ -60,7 +66,7 @@ record MarkShapes(DrawingBuilder drawing, FreePlaces places) {
     }
 
     Box pillAt(Point at, String text) {
-        Box stage = places.stage();
+
         double width = Math.ceil(drawing.width(text, TextStyle.NAME)) + 2 * PILL_PADDING;
         return new Box(
                 Math.rint(Math.max(0, Math.min(at.x() - width / 2, stage.right() - width))),
@@ -72,7 +78,7 @@ record MarkShapes(DrawingBuilder drawing, FreePlaces places) {
                 PILL_HEIGHT);
     }
 
-    private void element(String id, String text, Box box) {
+    void element(String id, String text, Box box) {
         drawing.add(new DrawnElement("episode-" + id, DrawnElement.Role.SIGN, text, "", "", box));
     }
 
@@ -120,7 +126,7 @@ record MarkShapes(DrawingBuilder drawing, FreePlaces places) {
     /// No label covers the arrowhead or the cross at the end of this line.
     void keepEndOf(List<Point> way) {
         Point end = way.getLast();
-        places.keep(Box.around(end.x(), end.y(), end.x(), end.y(), ARROW));
+        placer.taken().reserve(Box.around(end.x(), end.y(), end.x(), end.y(), ARROW));
     }
 
     /// A line that ends with a cross.
@@ -193,7 +199,7 @@ record MarkShapes(DrawingBuilder drawing, FreePlaces places) {
     void missingHeartbeat(Point near, Box within, String text, Timeout timeout, long nowMs) {
         double width = pillAt(near, text).width();
         Box both =
-                places.near(
+                placer.takeNear(
                         new Box(
                                 near.x() - RING - width,
                                 near.y() - RING,

@@ -126,10 +126,11 @@ record RecordMarks(
     private void drawChoice(Box log) {
         shapes.frame(log.inset(-AROUND), Colour.ACCENT);
         if (record.keyFit() == PhaseDetail.KeyFit.FITS && record.partitions() > 1) {
+            String text = say("key “%s” gives %s", record.key(), record.id());
             shapes.pill(
                     "choice",
-                    new Point(log.centreX(), log.bottom() + BELOW),
-                    say("key “%s” gives %s", record.key(), record.id()),
+                    shapes.take(new Point(log.centreX(), log.bottom() + BELOW), text),
+                    text,
                     Colour.ACCENT);
         }
     }
@@ -140,7 +141,7 @@ record RecordMarks(
         double xMin = log.x() + BADGE + shapes.pillAt(above, text).width() / 2;
         shapes.pill(
                 "readable",
-                new Point(Math.max(above.x(), xMin), above.y()),
+                shapes.take(new Point(Math.max(above.x(), xMin), above.y()), text),
                 text,
                 isReadable ? Colour.GOOD_TEXT : Colour.WARNING_TEXT);
     }

@@ -64,6 +64,12 @@ public record Stations(Map<Integer, Box> cards, boolean isBelow, double lane) {
         return isBelow ? new Point(card.centreX(), lane) : new Point(lane, card.bottom() - FOOT);
     }
 
+    /// The centre of a node's pill on the lane. It leaves the plug of a column free.
+    Point belowPlug(int node) {
+        Point at = of(node);
+        return isBelow ? new Point(at.x(), at.y() + BELOW) : at;
+    }
+
     /// The point at which the line from the lane reaches a broker.
     Point edge(int node) {
         Box card = cards.get(node);
