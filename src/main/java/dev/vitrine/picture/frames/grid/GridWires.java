@@ -268,10 +268,14 @@ public final class GridWires implements Routes {
                 continue;
             }
             placer.addLast(() -> {
-                List<Point> way =
-                        new WireEnd(placer.taken(), turn, frame.cells(row, wire.node())).way();
-                drawing.add(key.part("end"), look.path(way));
-                drawing.add(headOf(wire), look.headDown(way.getLast()));
+                ReplicaView log = row.partition().log(wire.node());
+                Box goal =
+                        log == null || log.logEndOffset() == 0
+                                ? frame.cells(row, wire.node())
+                                : last(row, wire.node(), 0);
+                List<List<Point>> parts = new WireEnd(placer.taken(), turn, goal).parts();
+                parts.forEach(part -> drawing.add(key.part("end"), look.path(part)));
+                drawing.add(headOf(wire), look.headDown(parts.getLast().getLast()));
             });
         }
     }
@@ -412,12 +416,11 @@ public final class GridWires implements Routes {
     }
 
     /// The bounds of the cell `after` positions past the last record of a broker's log, limited to
-    /// the visible cells. For a thin row, the place at which its wire arrives.
+    /// the visible cells. For a thin row, its whole log, or its left edge if it has no lanes.
     private Box last(GridRow row, int broker, int after) {
         Box cells = frame.cells(row, broker);
         if (!row.isLarge()) {
-            return new Box(
-                    row.hasLanes() ? cells.centreX() : cells.x(), cells.y(), 0, cells.height());
+            return row.hasLanes() ? cells : new Box(cells.x(), cells.y(), 0, cells.height());
         }
         OffsetWindow window = windows.of(row, cells, broker);
         ReplicaView log = row.partition().log(broker);
@@ -449,9 +452,10 @@ public final class GridWires implements Routes {
             return read(client, broker, row);
         }
         Box place = last(row, broker, 1);
-        List<Point> way = fromProducer(client, id, new Point(place.right(), row.laneIn()));
+        double x = row.isLarge() ? place.right() : place.centreX();
+        List<Point> way = fromProducer(client, id, new Point(x, row.laneIn()));
         if (row.hasLanes()) {
-            way.add(new Point(place.right(), place.centreY()));
+            way.add(new Point(x, place.centreY()));
         }
         return Route.through(way);
     }

@@ -52,8 +52,8 @@ final class GroupColumns {
     private static final double WASH = 0.05;
     private static final double SPARE_WIDTH_MIN = 62;
 
-    /// The share of a line that a name may take beside a note.
-    private static final double NAME_SHARE = 0.58;
+    /// The share of a line that a name keeps beside a note.
+    private static final double NAME_SHARE_MIN = 0.4;
 
     private static final Paint CARD = Paint.of(Colour.CARD);
 
@@ -198,10 +198,7 @@ final class GroupColumns {
         } else {
             first = stateOf(group).drawSymbol(drawing, first);
         }
-        boolean needsNote =
-                group.notes().stream()
-                        .anyMatch(each -> each.isReferenced() || each.look() != Note.Look.QUIET);
-        double room = hasTwoLines || !needsNote ? first.width() : first.width() * NAME_SHARE;
+        double room = hasTwoLines ? first.width() : nameRoom(first, group.notes());
         String title =
                 group.titles().stream()
                         .filter(each -> drawing.width(each, TextStyle.TITLE) <= room)
@@ -216,6 +213,26 @@ final class GroupColumns {
                             ? List.of(Place.leftIn(second, on), Place.rightIn(first, on))
                             : List.of(Place.rightIn(first, on)));
         }
+    }
+
+    /// The width of a name that shares its line with notes. It gives way only to a note that is
+    /// named or that warns, and only if that note then fits.
+    private double nameRoom(Box line, List<Note> notes) {
+        return notes.stream()
+                .filter(each -> each.isReferenced() || each.look() != Note.Look.QUIET)
+                .limit(1)
+                .mapToDouble(each ->
+                        line.width()
+                                - PADDING
+                                - 1
+                                - (each.look() == Note.Look.STRONG || each.look() == Note.Look.QUIET
+                                        ? Math.ceil(
+                                                drawing.width(
+                                                        each.forms().getLast(), TextStyle.STRONG))
+                                        : drawing.pillWidth(each.forms().getLast())))
+                .filter(room -> room >= line.width() * NAME_SHARE_MIN)
+                .findFirst()
+                .orElse(line.width());
     }
 
     /// Draws one card over adjacent rows with the same owner.
@@ -270,13 +287,17 @@ final class GroupColumns {
         nameRows(calm, inner);
         if (owner != null) {
             Box rest = owner.look().drawSymbol(drawing, line);
-            double nameWidth =
+            Box name =
                     new MemberNames(drawing, owner, first, rowNotes(group, first), on)
                             .draw(rest, card);
             if (hasDetails) {
                 Box title =
                         first.isLarge()
-                                ? buttons(owner, rest, nameWidth, first.height() >= 5 * LINE)
+                                ? buttons(
+                                        owner,
+                                        rest,
+                                        name.width(),
+                                        first.height() >= 5 * LINE && name.height() <= LINE)
                                 : rest;
                 details(owner, title, card, free, rows.size() > 1 ? firstBar : card.bottom());
                 Box belowName =
@@ -583,12 +604,12 @@ final class GroupColumns {
         if (hasTwoLines && (!isNarrow || !member.isHere())) {
             first = buttons(member, first, drawing.width(member.name(), TextStyle.STRONG), false);
         }
-        boolean hasWholeLine = hasTwoLines || isNarrow || member.notes().isEmpty();
+
         String name =
                 drawing.fitName(
                         member.name(),
                         group.spare().stream().map(Member::name).toList(),
-                        first.width() * (hasWholeLine ? 1 : NAME_SHARE),
+                        hasTwoLines || isNarrow ? first.width() : nameRoom(first, member.notes()),
                         TextStyle.STRONG);
         write(first, name, TextStyle.STRONG, colour(member), CARD);
         for (Note note : member.notes()) {

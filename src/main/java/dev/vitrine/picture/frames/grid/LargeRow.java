@@ -18,9 +18,9 @@ record LargeRow(double cell, LogLines lines) {
     static final double WORDS = 21;
 
     /// The least height above the labels and below the marks: a lane, and the padding of the box.
-    static final double ABOVE = 4;
+    static final double ABOVE = 2;
 
-    private static final double BELOW = 3;
+    private static final double BELOW = 5;
 
     /// With this much more height, both lanes keep a good distance from the boxes.
     static final double FOR_LANES = 6;

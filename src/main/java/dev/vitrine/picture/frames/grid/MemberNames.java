@@ -38,8 +38,8 @@ record MemberNames(DrawingBuilder drawing, Member owner, GridRow row, List<Note>
         return !row.isLarge() && row.height() >= TWO_LINES_FROM;
     }
 
-    /// @return the width of the widest line
-    double draw(Box line, Box card) {
+    /// @return the bounds of the names
+    Box draw(Box line, Box card) {
         int lines =
                 row.isLarge()
                         ? (int) ((Math.min(card.bottom(), row.bottom()) - line.y()) / LINE)
@@ -62,7 +62,7 @@ record MemberNames(DrawingBuilder drawing, Member owner, GridRow row, List<Note>
                                 .sum();
     }
 
-    private double one(Box line, int linesMax) {
+    private Box one(Box line, int linesMax) {
         double width = beside(line);
         List<TextStyle> styles =
                 row.isLarge()
@@ -81,7 +81,9 @@ record MemberNames(DrawingBuilder drawing, Member owner, GridRow row, List<Note>
         for (int i = 0; i < lines.size(); i++) {
             write(line, i, lines.get(i), style, owner.isHere() ? Colour.TEXT : Colour.MUTED);
         }
-        return lines.stream().mapToDouble(each -> drawing.width(each, style)).max().orElseThrow();
+        double widest =
+                lines.stream().mapToDouble(each -> drawing.width(each, style)).max().orElseThrow();
+        return new Box(line.x(), line.y(), widest, line.height() + (lines.size() - 1) * LINE);
     }
 
     private List<String> wrapped(double width, TextStyle style) {
@@ -95,7 +97,7 @@ record MemberNames(DrawingBuilder drawing, Member owner, GridRow row, List<Note>
     }
 
     /// The last line counts the members that are left out.
-    private double several(Box line, int lines) {
+    private Box several(Box line, int lines) {
         TextStyle style = row.isLarge() ? TextStyle.STRONG : TextStyle.SMALL_STRONG;
         double width = beside(line);
         double room = width - (owner.names().size() > lines ? MORE_WIDTH : 0);
@@ -111,7 +113,7 @@ record MemberNames(DrawingBuilder drawing, Member owner, GridRow row, List<Note>
             write(line, i, listed(rest, count, i == lines - 1), style, Colour.TEXT);
             rest = rest.subList(count, rest.size());
         }
-        return width;
+        return new Box(line.x(), line.y(), width, line.height());
     }
 
     private static String listed(List<String> names, int count, boolean countsRest) {

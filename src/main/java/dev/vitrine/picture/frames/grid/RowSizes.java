@@ -29,6 +29,10 @@ record RowSizes(
     /// From this number on, the rows take the whole height of a wide stage.
     private static final int FILLING_ROWS_MIN = 3;
 
+    /// Only the layout for a description is higher. Its rows keep their height, so that each sign
+    /// stays near its subject.
+    private static final double FILLED_HEIGHT_MAX = 1_800;
+
     /// The most extra height of a large row that has all its parts.
     private static final double PADDING = 22;
 
@@ -68,7 +72,7 @@ record RowSizes(
         /// Divides the height among large and thin rows.
         RowSizes with(Collection<TopicPartition> large) {
             int count = Math.min(rows, large.size());
-            boolean fills = !isNarrow && rows >= FILLING_ROWS_MIN;
+            boolean fills = !isNarrow && rows >= FILLING_ROWS_MIN && height <= FILLED_HEIGHT_MAX;
             double pitch = Math.max(leastPitch(count), pitch(count, THIN_GOOD));
             double most = sizes.getLast().height() + (hasInsets ? LargeRow.FOR_LANES : PADDING);
             double largePitch =

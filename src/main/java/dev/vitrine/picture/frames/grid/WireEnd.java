@@ -7,30 +7,49 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Routes a producer's wire from its lane down to the end of a log. The route passes between
-/// labels. It never ends at an older record, because a producer only appends.
+/// Routes a producer's wire from its lane to the end of a log. The route passes between labels, or
+/// else behind them. It never ends at an older record, because a producer only appends.
 ///
-/// @param turn the point of the lane above the last record
-/// @param cells the bounds of the log
-record WireEnd(TakenPlaces taken, Point turn, Box cells) {
+/// @param turn the point of the lane at the last record
+/// @param goal the bounds of the last record, or the frame of an empty log
+record WireEnd(TakenPlaces taken, Point turn, Box goal) {
     private static final double STEP = 3;
 
-    /// The route, which ends at the tip of the arrowhead. If labels cover the end of the log, it
-    /// ends above them.
-    List<Point> way() {
-        for (double x = turn.x(); x <= cells.right() - WireLook.HEAD; x += STEP) {
-            Box down =
-                    new Box(
-                            x - WireLook.HEAD,
-                            turn.y() + STEP,
-                            2 * WireLook.HEAD,
-                            cells.y() - turn.y() - 2 * STEP);
-            if (down.height() <= 0 || taken.hasOnlyLines(down)) {
-                return Stream.of(turn, new Point(x, turn.y()), new Point(x, cells.y() - 1))
-                        .distinct()
-                        .toList();
+    /// Keeps the wire apart from a pole or a frame at the last record.
+    private static final double SPACING = 6;
+
+    /// The route as one polyline, or as two if it must pass behind a label. It ends at the tip of
+    /// the arrowhead.
+    List<List<Point>> parts() {
+        for (double x = turn.x(); x <= goal.right() - STEP; x += STEP) {
+            if (isOpen(x)) {
+                return List.of(
+                        Stream.of(turn, new Point(x, turn.y()), new Point(x, goal.y()))
+                                .distinct()
+                                .toList());
             }
         }
-        return List.of(turn, new Point(turn.x(), turn.y() + WireLook.HEAD + 1));
+        // A route around the label would look like a frame.
+        return routeBehindLabels(turn.y(), goal.y());
+    }
+
+    /// Whether the labels above the cells leave a gap at `x`.
+    private boolean isOpen(double x) {
+        return goal.y() - turn.y() <= 2 * SPACING
+                || taken.hasOnlyLines(Box.around(x, turn.y() + SPACING, x, goal.y() - SPACING, 1));
+    }
+
+    private List<List<Point>> routeBehindLabels(double top, double bottom) {
+        List<Box> texts = taken.textsIn(Box.around(turn.x(), top + 1, turn.x(), bottom - 1, 1));
+        Box words = Box.union(texts);
+        return texts.isEmpty()
+                ? List.of(down(top, bottom))
+                : List.of(
+                        down(top, Math.max(top, words.y())),
+                        down(Math.min(bottom, words.bottom()), bottom));
+    }
+
+    private List<Point> down(double top, double bottom) {
+        return List.of(new Point(turn.x(), top), new Point(turn.x(), bottom));
     }
 }

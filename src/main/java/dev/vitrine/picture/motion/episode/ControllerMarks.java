@@ -81,7 +81,7 @@ record ControllerMarks(MarkShapes shapes, Stations stations, ShownPhase shown, D
         long sinceMs = Math.max(shown.episode().beganAtMs(), limits.controllerSinceMs());
         shapes.missingHeartbeat(
                 stations.inside(shown.episode().broker()),
-                stations.cards().getOrDefault(shown.episode().broker(), shapes.stage()),
+                stations.withLane(shown.episode().broker()).orElse(shapes.stage()),
                 say("no heartbeat"),
                 new Timeout(
                         Timeouts.Kind.BROKER_SESSION, sinceMs, limits.brokerSessionMs(), hasRunOut),

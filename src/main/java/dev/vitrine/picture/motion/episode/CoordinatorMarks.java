@@ -63,7 +63,8 @@ record CoordinatorMarks(
                 : Optional.empty();
     }
 
-    /// Draws a frame around the members that act in the phase.
+    /// Draws a frame around the members that act in the phase. A card with a badge on its edge
+    /// stands out already.
     void drawFrames() {
         Phase phase = shown.phase();
         Stream<Subject> members =
@@ -74,6 +75,10 @@ record CoordinatorMarks(
                         : phase.actors().stream();
         members.filter(Subject.OfClient.class::isInstance)
                 .flatMap(each -> parties.cardOf(each).stream())
+                .filter(card ->
+                        shapes.placer()
+                                .taken()
+                                .hasNoText(new Box(card.x(), card.y() - 1, card.width(), 1)))
                 .forEach(card -> shapes.frame(card, colour()));
     }
 

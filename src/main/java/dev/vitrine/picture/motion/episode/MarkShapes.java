@@ -197,17 +197,24 @@ record MarkShapes(DrawingBuilder drawing, Placer placer, Box stage) {
     /// @param within the bounds that the ring and its label do not leave for a free place
     /// @param text the label at the left of the ring
     void missingHeartbeat(Point near, Box within, String text, Timeout timeout, long nowMs) {
-        double width = pillAt(near, text).width();
+        double withText = pillAt(near, text).width();
+        // In a narrow column the label would stand at another broker.
+        double width = withText + 2 * RING <= within.width() ? withText : 0;
         Box both =
                 placer.takeNear(
                         new Box(
-                                near.x() - RING - width,
+                                Math.clamp(
+                                        near.x() - RING - width,
+                                        within.x(),
+                                        within.right() - width - 2 * RING),
                                 near.y() - RING,
                                 width + 2 * RING,
                                 2 * RING),
                         within);
         Point at = new Point(both.right() - RING, both.centreY());
-        caption(new Point(both.x() + width / 2, at.y()), text);
+        if (width > 0) {
+            caption(new Point(both.x() + width / 2, at.y()), text);
+        }
         long leftMs = timeout.leftMs(nowMs);
         double left = (double) leftMs / Math.max(1, timeout.limitMs());
         drawing.add(

@@ -6,6 +6,7 @@ import dev.vitrine.picture.shapes.Route.Point;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -68,6 +69,19 @@ public record Stations(Map<Integer, Box> cards, boolean isBelow, double lane) {
     Point belowPlug(int node) {
         Point at = of(node);
         return isBelow ? new Point(at.x(), at.y() + BELOW) : at;
+    }
+
+    /// The bounds of a broker, and for a column the room below it; empty for another node.
+    Optional<Box> withLane(int node) {
+        return Optional.ofNullable(cards.get(node))
+                .map(card ->
+                        isBelow
+                                ? new Box(
+                                        card.x(),
+                                        card.y(),
+                                        card.width(),
+                                        lane + 2 * FOOT - card.y())
+                                : card);
     }
 
     /// The point at which the line from the lane reaches a broker.

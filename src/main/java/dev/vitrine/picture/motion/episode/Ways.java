@@ -106,6 +106,15 @@ record Ways(Stations stations, Parties parties, List<Box> pills, boolean isOfRec
             Point edge = stations.edge(node);
             double endX =
                     isOfRecord ? edge.x() : edge.x() + (isLeft ? -1 : 1) * (BESIDE_PLUG - apart);
+            if (card.x() - frame.x() > 2 * BESIDE_CARD) {
+                // Another card stands at the left of this one, at the foot of their group.
+                double below = Math.max(lane, card.bottom() + BESIDE_CARD);
+                return List.of(
+                        new Point(card.centreX(), card.bottom()),
+                        new Point(card.centreX(), below),
+                        new Point(endX, below),
+                        new Point(endX, edge.y()));
+            }
             return List.of(
                     start,
                     new Point(x, y),
