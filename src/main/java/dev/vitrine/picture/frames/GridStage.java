@@ -73,7 +73,10 @@ public final class GridStage implements Arrangement {
     private static final double HEIGHT_MIN = 220;
 
     /// The minimum height of the grid on a narrow stage, which scrolls as a whole.
-    private static final double NARROW_HEIGHT = 720;
+    private static final double NARROW_HEIGHT = 560;
+
+    /// From three brokers on, such a grid has insets, whose titles need this much more height.
+    private static final double FOR_INSETS = 120;
 
     private static final double PRODUCERS_SHARE = 0.135;
     private static final double PRODUCERS_MIN = 124;
@@ -129,9 +132,12 @@ public final class GridStage implements Arrangement {
         double margin = Math.round(Math.clamp(width * 0.012, 10, 24));
         strip = new ControllerStrip(margin, width - margin, scene.controllers().size());
         double top = TOP + strip.height() + (band > 0 ? band + WIRE_GAP : 0);
+        boolean mayHaveInsets = scene.brokers().size() > 2 && !model.joinsBrokers();
         double body =
                 Math.max(
-                        scene.isNarrow() ? NARROW_HEIGHT : HEIGHT_MIN,
+                        scene.isNarrow()
+                                ? NARROW_HEIGHT + (mayHaveInsets ? FOR_INSETS : 0)
+                                : HEIGHT_MIN,
                         Math.floor(height) - top - LAST_LINE);
         boolean hasProducers = scene.has(Feature.PRODUCERS_AT_TOP) || scene.hasProducers();
         // If the width is short, omit the producers in favour of the brokers.

@@ -24,7 +24,13 @@ public final class GridMeasure {
     /// The value of an invisible element at the end of rows that are folded or still to come.
     public record EndOfRows() implements DrawnElement.Value {}
 
-    private static final int FILLING_ROWS_MIN = 3;
+    /// From this number on, the rows take the whole height of a wide stage.
+    public static final int FILLING_ROWS_MIN = 3;
+
+    /// The window enlarges a higher stage. The layout for a description is higher: its rows keep
+    /// their height, so that each sign stays near its subject.
+    public static final double FILLED_HEIGHT_MAX = 1_800;
+
     private static final double FILLED_SHARE_MIN = 0.75;
 
     /// On a lower stage, the headings and the buttons alone take more than a quarter.
@@ -194,6 +200,7 @@ public final class GridMeasure {
         return rows.size() >= FILLING_ROWS_MIN
                         && !isNarrow
                         && drawing.height() >= HEIGHT_MIN
+                        && drawing.height() <= FILLED_HEIGHT_MAX
                         && share < FILLED_SHARE_MIN
                 ? Optional.of(
                         "the rows take only %d %% of the stage's height"

@@ -18,13 +18,16 @@ import java.util.stream.Stream;
 /// The parts of a drawing that must be in view, the most important first. If the drawing is too
 /// tall for a screen, the page's script scrolls to as many of them as fit.
 final class Focus {
-    /// Of a taller thing, such as a broker's column, this much of the top is wanted at first.
+    /// A taller thing, such as a broker's column, would leave no room for any other.
+    private static final double WHOLE_MAX = 200;
+
+    /// Of a thing that does not fit, this much of the top is wanted.
     private static final double TOP_OF_THING = 56;
 
     private Focus() {}
 
     /// First come the controls of the student's turn, then one element of each phrase, then the
-    /// places of the answers, and then all of these as a whole.
+    /// places of the answers, and then the other elements.
     ///
     /// @param named for each phrase, its elements
     static List<Band> ofStep(Drawing drawing, List<List<DrawnElement>> named) {
@@ -40,19 +43,17 @@ final class Focus {
                                 named.stream().flatMap(List::stream))
                         .flatMap(each -> each)
                         .toList();
-        return Stream.concat(
-                        things.stream()
-                                .map(DrawnElement::bounds)
-                                .map(box ->
-                                        new Box(
-                                                box.x(),
-                                                box.y(),
-                                                box.width(),
-                                                Math.min(box.height(), TOP_OF_THING))),
-                        things.stream().map(DrawnElement::bounds))
+        return things.stream()
+                .map(DrawnElement::bounds)
+                .flatMap(Focus::wholeOrTop)
                 .map(Band::of)
                 .distinct()
                 .toList();
+    }
+
+    private static Stream<Box> wholeOrTop(Box box) {
+        Box top = new Box(box.x(), box.y(), box.width(), Math.min(box.height(), TOP_OF_THING));
+        return box.height() > WHOLE_MAX ? Stream.of(top) : Stream.of(box, top);
     }
 
     /// The bands in which later drawings have new content. Those with more new shapes come first.

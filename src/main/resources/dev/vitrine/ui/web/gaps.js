@@ -56,7 +56,7 @@ export function placeOf (strips, y) {
  * @param {number} room the height of the view
  * @param {number} present
  */
-export function scrollTo (wanted, room, present) {
+export function positionFor (wanted, room, present) {
   let [first, last] = [-Infinity, Infinity]
   for (const { from, to } of wanted) {
     const [low, high] = [Math.max(first, Math.min(from, to - room)), Math.min(last, from)]

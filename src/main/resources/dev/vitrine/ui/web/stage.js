@@ -1,6 +1,6 @@
 // Paints frames, and plays them one after the other.
 import { all, byId, element, unpack } from './dom.js'
-import { placeOf, scrollTo, shorten, sizeOf } from './gaps.js'
+import { placeOf, positionFor, shorten, sizeOf } from './gaps.js'
 import { openShapes } from './shapes.js'
 import { changeInWords } from './speech.js'
 
@@ -133,7 +133,7 @@ export class Stage {
   #scroll (wanted) {
     const scroller = byId('scroller')
     if (wanted.length > 0) {
-      scroller.scroll({ top: scrollTo(wanted, scroller.clientHeight, scroller.scrollTop), behavior: reducedMotion.matches ? 'instant' : 'smooth' })
+      scroller.scroll({ top: positionFor(wanted, scroller.clientHeight, scroller.scrollTop), behavior: reducedMotion.matches ? 'instant' : 'smooth' })
     }
     this.#markEdges()
   }

@@ -46,9 +46,12 @@ final class FocusTest {
     }
 
     @Test
-    void theTopOfATallThingComesBeforeTheWholeThing() {
-        assertThat(Focus.ofStep(drawing(), List.of(List.of(thing(100, 600)))))
-                .containsExactly(new Band(99, 157), new Band(99, 701));
+    void aGroupIsWantedAsAWholeAndOfAColumnOnlyTheTop() {
+        assertThat(
+                        Focus.ofStep(
+                                drawing(),
+                                List.of(List.of(thing(100, 600)), List.of(thing(700, 120)))))
+                .containsExactly(new Band(99, 157), new Band(699, 821), new Band(699, 757));
     }
 
     @Test

@@ -48,7 +48,7 @@ record ReadTroubles(Snapshot now, Waits waits) {
         return Affected.of(
                         now,
                         waits.groups().subscribed(group).stream(),
-                        waits.consumers().ofPartitions(group)::apply)
+                        waits.consumers().ofPartitions(group))
                 .flatMap(them ->
                         Stream.ofNullable(them.cause())
                                 .flatMap(cause -> ofGroup(group, them, cause).stream()));

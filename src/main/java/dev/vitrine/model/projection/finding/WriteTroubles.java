@@ -133,7 +133,7 @@ record WriteTroubles(Snapshot now, Waits waits, long stuckMs) {
         Subject about = new Subject.OfClient(producer.name());
         List<PartitionView> written = waits.producers().written(producer);
         Stream<Affected> all =
-                Affected.of(now, written.stream(), waits.producers().ofRecords(producer)::apply);
+                Affected.of(now, written.stream(), waits.producers().ofRecords(producer));
         if (written.isEmpty()) {
             List<Wait> reasons = waits.producers().ofRecords(producer, null);
             all = Stream.of(new Affected(written, Causes.in(now, reasons).orElse(null), reasons));

@@ -261,8 +261,7 @@ public final class GridFrame {
                 chosen == ZoomLevel.LANES
                         || lacksNames
                         || (chosen == null && hasInsets && needsNoInset);
-        List<LargeRow> heights =
-                LargeRow.sizes(scene, brokerWidth() >= SHARED_WIDE || (hasInsets && !isCompact()));
+        List<LargeRow> heights = LargeRow.sizes(scene, brokerWidth() >= SHARED_WIDE);
         RowSizes.Room room =
                 hasSquares ? room(LargeRow.sizes(scene, false), false) : room(heights, hasInsets);
         boolean needsAlmostAll = needed.isEmpty() || needed.size() >= all.size() - 1;

@@ -273,7 +273,13 @@ public final class GridWires implements Routes {
                         log == null || log.logEndOffset() == 0
                                 ? frame.cells(row, wire.node())
                                 : last(row, wire.node(), 0);
-                List<List<Point>> parts = new WireEnd(placer.taken(), turn, goal).parts();
+                List<List<Point>> parts =
+                        new WireEnd(
+                                        placer.taken(),
+                                        turn,
+                                        goal,
+                                        frame.cells(row, wire.node()).right())
+                                .parts();
                 parts.forEach(part -> drawing.add(key.part("end"), look.path(part)));
                 drawing.add(headOf(wire), look.headDown(parts.getLast().getLast()));
             });

@@ -305,7 +305,7 @@ final class GroupColumns {
                                 inner.x(),
                                 line.bottom(),
                                 inner.width(),
-                                Math.min(firstBar, first.bottom()) - line.bottom());
+                                Math.min(firstBar, first.bottom()) - PADDING - line.bottom());
                 if (first.isLarge()) {
                     placer.addLast(() ->
                             new ReadRecords(drawing, placer.taken(), group.colour(), on)

@@ -2,6 +2,7 @@ package dev.vitrine.picture.frames.grid;
 
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.picture.scene.ReferencedRows;
+import dev.vitrine.picture.signs.GridMeasure;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,13 +26,6 @@ record RowSizes(
     private static final double THIN_MAX = 30;
 
     private static final double ABOVE_MIN = LargeRow.SMALL.height() + LargeRow.FOR_LANES;
-
-    /// From this number on, the rows take the whole height of a wide stage.
-    private static final int FILLING_ROWS_MIN = 3;
-
-    /// Only the layout for a description is higher. Its rows keep their height, so that each sign
-    /// stays near its subject.
-    private static final double FILLED_HEIGHT_MAX = 1_800;
 
     /// The most extra height of a large row that has all its parts.
     private static final double PADDING = 22;
@@ -72,14 +66,18 @@ record RowSizes(
         /// Divides the height among large and thin rows.
         RowSizes with(Collection<TopicPartition> large) {
             int count = Math.min(rows, large.size());
-            boolean fills = !isNarrow && rows >= FILLING_ROWS_MIN && height <= FILLED_HEIGHT_MAX;
+            boolean fills =
+                    !isNarrow
+                            && rows >= GridMeasure.FILLING_ROWS_MIN
+                            && height <= GridMeasure.FILLED_HEIGHT_MAX;
             double pitch = Math.max(leastPitch(count), pitch(count, THIN_GOOD));
             double most = sizes.getLast().height() + (hasInsets ? LargeRow.FOR_LANES : PADDING);
             double largePitch =
                     fills && count == rows && !hasInsets ? pitch : Math.min(pitch, most);
-            // The lanes get their distance before a row gets more than its good parts.
+            // The lanes get their distance once a row has its lines for marks.
             double forParts =
-                    Math.clamp(LargeRow.good(sizes), largePitch - LargeRow.FOR_LANES, largePitch);
+                    Math.clamp(
+                            LargeRow.withSpare(sizes), largePitch - LargeRow.FOR_LANES, largePitch);
             LargeRow parts =
                     sizes.reversed().stream()
                             .filter(each -> each.height() <= forParts)

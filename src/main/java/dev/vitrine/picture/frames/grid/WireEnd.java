@@ -12,8 +12,12 @@ import java.util.stream.Stream;
 ///
 /// @param turn the point of the lane at the last record
 /// @param goal the bounds of the last record, or the frame of an empty log
-record WireEnd(TakenPlaces taken, Point turn, Box goal) {
+/// @param end the right edge of the log
+record WireEnd(TakenPlaces taken, Point turn, Box goal, double end) {
     private static final double STEP = 3;
+
+    /// The wire may end this far into the free place after a small record, to pass a badge.
+    private static final double REACH = 56;
 
     /// Keeps the wire apart from a pole or a frame at the last record.
     private static final double SPACING = 6;
@@ -21,7 +25,9 @@ record WireEnd(TakenPlaces taken, Point turn, Box goal) {
     /// The route as one polyline, or as two if it must pass behind a label. It ends at the tip of
     /// the arrowhead.
     List<List<Point>> parts() {
-        for (double x = turn.x(); x <= goal.right() - STEP; x += STEP) {
+        for (double x = turn.x();
+                x <= Math.min(end, Math.max(goal.right(), goal.x() + REACH)) - STEP;
+                x += STEP) {
             if (isOpen(x)) {
                 return List.of(
                         Stream.of(turn, new Point(x, turn.y()), new Point(x, goal.y()))
