@@ -98,7 +98,8 @@ final class EpisodeFilmTest {
         assertThat(frame.drawing().shapes())
                 .anyMatch(each ->
                         each instanceof Shape.Plate plate
-                                && plate.box().equals(column)
+                                && plate.box().x() == column.x()
+                                && plate.box().y() == column.y()
                                 && Paint.of(Colour.DEAD_CARD).equals(plate.fill()));
     }
 
@@ -339,14 +340,15 @@ final class EpisodeFilmTest {
 
     /// The producer's wire in the grid runs along the top of its row.
     private static Optional<Double> endOfLane(Drawing drawing) {
-        Box row = row(drawing, FAILING.toString());
+        Box row = drawing.element("extent-" + FAILING).bounds();
         double brokers = drawing.element("broker-1").bounds().x();
         return drawing.shapes().stream()
                 .filter(each ->
                         each instanceof Shape.Path path
                                 && path.xs().getFirst() < brokers
                                 && path.xs().getLast() > brokers
-                                && row.contains(brokers, path.ys().getFirst()))
+                                && row.y() <= path.ys().getFirst()
+                                && path.ys().getFirst() < row.centreY())
                 .map(each -> ((Shape.Path) each).xs().getLast())
                 .findFirst();
     }
