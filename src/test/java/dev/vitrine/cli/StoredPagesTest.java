@@ -135,7 +135,10 @@ final class StoredPagesTest {
                                     .filter(name -> !page.contains("\"name\":\"" + name + "\"")))
                     .as("missing moments")
                     .isEmpty();
-            assertThat(Pattern.compile("\"shots\":\\[(\\{[^}]*},){30}").matcher(page).find())
+            assertThat(
+                            Pattern.compile("(\\{\"frame\":\\d+,\"caption\":\\d+},){30}")
+                                    .matcher(page)
+                                    .find())
                     .as("a step has a movement of many frames")
                     .isTrue();
         }

@@ -51,6 +51,7 @@ import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Palette;
+import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.shapes.TakenPlaces;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.signs.Note;
@@ -432,7 +433,10 @@ public final class GridStage implements Arrangement {
         String text =
                 troubled == 0 ? count : count + " · " + say("%s not in sync", grouped(troubled));
         Colour colour = troubled == 0 ? Colour.ACCENT : Colour.WARNING_TEXT;
-        Box box = drawing.pill(x + drawing.pillWidth(text) / 2, y, text, colour, false);
+        Box box;
+        try (var _ = drawing.as(ShapeKey.of(rows < 0 ? "rows-above" : "rows-below"))) {
+            box = drawing.pill(x + drawing.pillWidth(text) / 2, y, text, colour, false);
+        }
         drawing.add(
                 new DrawnElement(
                                 rows < 0 ? "rows-above" : "rows-below",

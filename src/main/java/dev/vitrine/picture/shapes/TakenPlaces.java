@@ -120,9 +120,11 @@ public final class TakenPlaces {
                 .toList();
     }
 
-    /// Like [#signsIn], with the reserved areas.
-    public List<Box> solidsIn(Box box) {
-        return at(box, box, false).stream().filter(each -> !each.isLine()).map(Taken::box).toList();
+    public List<Box> reservedIn(Box box) {
+        return at(box, box, false).stream()
+                .filter(each -> each.shape == null)
+                .map(Taken::box)
+                .toList();
     }
 
     /// The occupied boxes that overlap a line of text. A plate that contains the whole line counts

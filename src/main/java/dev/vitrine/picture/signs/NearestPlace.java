@@ -4,6 +4,7 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Route.Point;
 import dev.vitrine.picture.shapes.TakenPlaces;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -16,9 +17,9 @@ record NearestPlace(TakenPlaces taken) {
     private static final double STEP = 8;
 
     /// A label moves at most this many steps. Farther away, it seems to name another line.
-    private static final int STEPS_MAX = 12;
+    private static final int STEPS_MAX = 20;
 
-    /// A covered text is this much worse than a covered shape of the same size.
+    /// A covered text or reserved area is this much worse than a covered shape of the same size.
     private static final double TEXT_WEIGHT = 100;
 
     /// All moves, the shortest first.
@@ -36,8 +37,9 @@ record NearestPlace(TakenPlaces taken) {
     /// @param within the label does not move out of these bounds
     Box of(Box wanted, Box within) {
         Box reach = wanted.inset(-STEP * STEPS_MAX);
-        List<Box> shapes = taken.solidsIn(reach);
-        List<Box> texts = taken.textsIn(reach);
+        List<Box> shapes = taken.signsIn(reach);
+        List<Box> texts = new ArrayList<>(taken.textsIn(reach));
+        texts.addAll(taken.reservedIn(reach));
         ToDoubleFunction<Box> covered =
                 box ->
                         covered(box, shapes)

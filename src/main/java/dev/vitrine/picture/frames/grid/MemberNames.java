@@ -44,9 +44,14 @@ record MemberNames(DrawingBuilder drawing, Member owner, GridRow row, List<Note>
                 row.isLarge()
                         ? (int) ((Math.min(card.bottom(), row.bottom()) - line.y()) / LINE)
                         : 1;
+        // Thin rows without a lag leave their whole card to the name.
+        int linesOfOne =
+                row.isLarge() || !notes.isEmpty()
+                        ? lines - LINES_OF_BAR
+                        : (int) ((card.bottom() - line.y()) / LINE) - 2;
         return owner.names().size() > 1
                 ? several(line, Math.clamp(lines - LINES_OF_BAR + 1, 1, owner.names().size()))
-                : one(line, Math.max(1, lines - LINES_OF_BAR));
+                : one(line, Math.max(1, linesOfOne));
     }
 
     /// The width of a line without the lag that stands in it.

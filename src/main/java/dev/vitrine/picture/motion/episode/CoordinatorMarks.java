@@ -51,7 +51,8 @@ record CoordinatorMarks(
         return parties.first(each ->
                 each.value() instanceof SignMeaning mark
                         && mark.sign() == Sign.GROUP_COORDINATOR
-                        && mark.isAbout(shown.episode().subjects().getFirst()));
+                        && mark.isAbout(shown.episode().subjects().getFirst())
+                        && mark.isAbout(new Subject.OfNode(shown.phase().authority())));
     }
 
     /// Reserves the place of the coordinator's mark; empty if its broker is not on the stage.

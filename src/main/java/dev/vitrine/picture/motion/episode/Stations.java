@@ -71,17 +71,15 @@ public record Stations(Map<Integer, Box> cards, boolean isBelow, double lane) {
         return isBelow ? new Point(at.x(), at.y() + BELOW) : at;
     }
 
-    /// The bounds of a broker, and for a column the room below it; empty for another node.
+    /// The bounds of a broker, with the room below it; empty for another node.
     Optional<Box> withLane(int node) {
         return Optional.ofNullable(cards.get(node))
                 .map(card ->
-                        isBelow
-                                ? new Box(
-                                        card.x(),
-                                        card.y(),
-                                        card.width(),
-                                        lane + 2 * FOOT - card.y())
-                                : card);
+                        new Box(
+                                card.x(),
+                                card.y(),
+                                card.width(),
+                                (isBelow ? lane + 2 * FOOT : card.bottom() + FOOT) - card.y()));
     }
 
     /// The point at which the line from the lane reaches a broker.
