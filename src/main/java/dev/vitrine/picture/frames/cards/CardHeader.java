@@ -156,7 +156,10 @@ public final class CardHeader {
         double lightX = card.x() + padding + 4;
         String words = say(node.broker() ? "Broker %s" : "Controller %s", node.id());
         TextStyle style = isLarge() ? TextStyle.DISPLAY : TextStyle.TITLE;
-        if (isNarrow() && lightX + 13 + drawing.width(words, style) > card.right() - padding) {
+        // Digits differ in width. Measure each as a 4, so that all columns have the same form.
+        if (isNarrow()
+                && lightX + 13 + drawing.width(words.replaceAll("\\d", "4"), style)
+                        > card.right() - padding) {
             words = Integer.toString(node.id());
         }
         return new Name(

@@ -105,17 +105,19 @@ record MemberNames(DrawingBuilder drawing, Member owner, GridRow row, List<Note>
     private Box several(Box line, int lines) {
         TextStyle style = row.isLarge() ? TextStyle.STRONG : TextStyle.SMALL_STRONG;
         double width = beside(line);
-        double room = width - (owner.names().size() > lines ? MORE_WIDTH : 0);
-        List<String> rest =
-                owner.names().stream()
-                        .map(each -> drawing.fitName(each, owner.names(), room, style))
-                        .toList();
+        List<String> rest = owner.names();
         for (int i = 0; i < lines && !rest.isEmpty(); i++) {
+            double room = width - (i == lines - 1 && rest.size() > 1 ? MORE_WIDTH : 0);
+            List<String> fitted =
+                    rest.stream()
+                            .map(each -> drawing.fitName(each, owner.names(), room, style))
+                            .toList();
             int count = rest.size();
-            while (count > 1 && drawing.width(listed(rest, count, i == lines - 1), style) > width) {
+            while (count > 1
+                    && drawing.width(listed(fitted, count, i == lines - 1), style) > width) {
                 count--;
             }
-            write(line, i, listed(rest, count, i == lines - 1), style, Colour.TEXT);
+            write(line, i, listed(fitted, count, i == lines - 1), style, Colour.TEXT);
             rest = rest.subList(count, rest.size());
         }
         return new Box(line.x(), line.y(), width, line.height());
