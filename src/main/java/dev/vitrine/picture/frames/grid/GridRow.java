@@ -97,11 +97,13 @@ public record GridRow(
     }
 
     double laneIn() {
-        return top + (hasLanes() ? Math.floor(lane() / 2) : height / 2);
+        double y = top + (hasLanes() ? Math.floor(lane() / 2) : height / 2);
+        // A pin needs the whole line for labels, also in a tight row.
+        return isLarge() ? Math.min(y, labelsTop() - LargeRow.ABOVE) : y;
     }
 
     double laneOut() {
-        return hasLanes() ? bottom() - Math.floor(lane() / 2) : laneIn();
+        return hasLanes() ? bottom() - Math.max(2, Math.floor(lane() / 2)) : laneIn();
     }
 
     /// The part of a column that lies between the lanes.
