@@ -4,6 +4,7 @@ import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.Glossary.Mention;
 import dev.vitrine.ui.model.ReferenceModel;
+import dev.vitrine.ui.panel.CopyMenu;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.geometry.Orientation;
@@ -26,7 +27,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// A text that wraps, with a thin line under each term that the glossary explains. A click on the
-/// term, or Enter or Space while it has the focus, opens its entry.
+/// term, or Enter or Space while it has the focus, opens its entry. A right click offers to copy
+/// the text.
 ///
 /// The links lie on top of the text, so it is laid out, drawn and read aloud as if it had none.
 public final class LinkedText extends Region {
@@ -55,6 +57,7 @@ public final class LinkedText extends Region {
         label = PanelParts.text(text, style);
         label.setId(id);
         getChildren().add(label);
+        CopyMenu.install(this, text);
         for (Mention mention : mentions) {
             Link link = new Link(mention, path(LINE), path(AREA));
             links.add(link);
@@ -148,7 +151,8 @@ public final class LinkedText extends Region {
 
     @Override
     protected void layoutChildren() {
-        label.resizeRelocate(0, 0, getWidth(), getHeight());
+        // In any other height the label would cut or centre its lines, unlike the marks on them.
+        label.resizeRelocate(0, 0, getWidth(), snapSizeY(label.prefHeight(getWidth())));
         if (links.isEmpty() && phrases.isEmpty()) {
             return;
         }

@@ -4,6 +4,7 @@ import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.panel.CopyMenu;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PhaseRow;
 
@@ -45,6 +46,7 @@ abstract class Strip extends GridPane {
         setFocusTraversable(true);
         setAccessibleRole(AccessibleRole.TEXT);
         getStyleClass().add(LessonStyles.STRIP);
+        CopyMenu.installOnTexts(this);
         ColumnConstraints wide = new ColumnConstraints();
         wide.setHgrow(Priority.ALWAYS);
         ColumnConstraints narrow = new ColumnConstraints();

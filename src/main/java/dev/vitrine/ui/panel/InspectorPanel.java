@@ -87,6 +87,7 @@ public final class InspectorPanel extends VBox {
         Map<String, Node> parts = new HashMap<>(Map.of("buttons", buttons, "details", details));
         parts.putAll(Map.of("microscope", microscope, "records", records, "settings", settings));
         Fxml.load("inspector.fxml", this, parts);
+        CopyMenu.installOnTexts(this);
         microscope.selectionProperty().bindBidirectional(model.selectionProperty());
         model.marksProperty().subscribe(microscope::setMarks);
         for (Node part : List.of(replicas, tables, settings)) {

@@ -14,6 +14,7 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// A sheet that lists the changes that led to the sentence on the stage, from the first cause on.
 /// It covers a lesson without leaving it.
@@ -39,6 +40,11 @@ public final class WhySheet extends VBox {
                 lines.getChildren().add(why);
             }
         }
+        CopyMenu.installOnTexts(
+                this,
+                lines.getChildren().stream()
+                        .map(line -> ((Label) line).getText())
+                        .collect(Collectors.joining("\n")));
         Button done = PanelParts.button(say("Close"));
         done.setId("why-close");
         done.setOnAction(event -> close.run());
