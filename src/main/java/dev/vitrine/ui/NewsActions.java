@@ -126,14 +126,12 @@ final class NewsActions implements NewsBar.Actions {
         pastFrame.setVisible(!time.isEmpty() && !view.travel().isOver());
         Findings found = said.findings();
         Finding stated = headline == null ? null : headline.finding();
-        bar.showOthers(
-                found == null
-                        ? 0
-                        : found.all().stream()
-                                .filter(each ->
+        boolean hasOtherFindings =
+                found != null
+                        && found.all().stream()
+                                .anyMatch(each ->
                                         each.kind().level() != Finding.Level.DETAIL
-                                                && !each.equals(stated))
-                                .count());
+                                                && !each.equals(stated));
         // Offer no remedy in a puzzle, where the student wants the trouble.
         if (headline == null || found == null || !time.isEmpty() || lessons.puzzle().isShown()) {
             remedy = null;
@@ -149,6 +147,7 @@ final class NewsActions implements NewsBar.Actions {
                         said.more(),
                         headline != null && canReplay(headline),
                         headline != null,
+                        hasOtherFindings,
                         lesson().map(Catalogue.Entry::title).orElse(""),
                         action()));
         followColours(view.model().moment().atMs());

@@ -14,7 +14,6 @@ import dev.vitrine.ui.draw.DrawingView;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
@@ -53,9 +52,9 @@ final class ExploreJourneyTest {
 
             open.click(stage, "kill-2");
             awaitFailover(open);
-            open.click("#news-again");
+            SentenceCommands.run(open, "news-again");
             awaitReplay(open);
-            open.click("#news-why");
+            SentenceCommands.run(open, "news-why");
             Await.until(
                     "the first cause",
                     () ->
@@ -325,8 +324,8 @@ final class ExploreJourneyTest {
     private static void awaitFailover(OpenWindow open) {
         awaitSentence(open, FAILOVER);
         awaitText(open, "(just )?took over");
-        assertThat(Fx.on(() -> ((Button) open.node("#news-lesson")).getTooltip().getText()))
-                .isEqualTo("Kill the leader");
+        assertThat(Fx.on(() -> Menus.item(open.window().scene(), "news-lesson").getText()))
+                .isEqualTo("Open the lesson “Kill the leader”");
     }
 
     private static void awaitReplay(OpenWindow open) {

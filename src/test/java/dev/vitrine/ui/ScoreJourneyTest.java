@@ -58,7 +58,7 @@ final class ScoreJourneyTest {
             Await.until(
                     "a failover",
                     () -> ((Label) open.node("#news-more")).getText().contains("now leads"));
-            open.click("#news-why");
+            SentenceCommands.run(open, "news-why");
             Await.until(
                     "a low view with all its lines",
                     () -> {

@@ -134,7 +134,7 @@ final class TasksJourneyTest {
     void aKilledLeaderLeadsAgainAndItsFailoverIsReplayed() {
         onStage("kill-1");
         until("a failover", _ -> orders(0).leader() > 1);
-        open.click("#news-again");
+        SentenceCommands.run(open, "news-again");
         until("the replay", _ -> open.window().playback().isReplay());
         until("its end", _ -> !open.window().playback().isReplay());
         onStage("restart-1");
