@@ -19,11 +19,6 @@ record AutoRoom(
         LessonList list)
         implements AutoPlay.Room {
     @Override
-    public BooleanProperty titleShownProperty() {
-        return layout.view().titleShownProperty();
-    }
-
-    @Override
     public BooleanProperty frozenProperty() {
         return layout.frozenProperty();
     }
@@ -44,6 +39,6 @@ record AutoRoom(
 
     @Override
     public List<Path> lessonsOfCourse() {
-        return list.lessonsOfOwnCourse();
+        return list.lessonsOfOwnCourse().stream().filter(file -> !list.canEdit(file)).toList();
     }
 }

@@ -7,6 +7,7 @@ import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.ui.model.TitlePages;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
@@ -22,30 +23,49 @@ record LectureRoom(
         implements Lecture.Room {
     @Override
     public void goOn() {
-        if (layout.goToPhase(1)) {
-            return;
+        if (model.titles().isShown()) {
+            model.titles().goOn();
+        } else if (!layout.goToPhase(1)) {
+            press();
         }
-        boolean isChallenge = model.challenge().challenge() != null;
-        if (model.phaseProperty().get() == Phase.FINISHED
-                && !isChallenge
-                && !model.trial().isShown()
-                && !model.code().isShown()) {
-            lessons.startNext();
-        } else {
+    }
+
+    private void press() {
+        boolean isLastPage =
+                model.phaseProperty().get() == Phase.FINISHED
+                        && model.challenge().challenge() == null
+                        && !model.trial().isShown()
+                        && !model.code().isShown();
+        if (!isLastPage) {
             layout.view().press();
+        } else if (model.isTalk()) {
+            model.titles().showEnd();
+        } else {
+            lessons.startNext();
         }
     }
 
     @Override
     public void goBack() {
-        if (!layout.goToPhase(-1)) {
+        TitlePages titles = model.titles();
+        // The phases and the vote of a step come after the title of its chapter.
+        boolean returnsToVote = model.isAfterVote() && !model.review().earlierProperty().get();
+        boolean hasMoved =
+                titles.isShown()
+                        ? titles.goBack()
+                        : layout.goToPhase(-1) || (!returnsToVote && titles.goBack());
+        if (!hasMoved) {
             lessons.goBack();
+            // A replay up to the previous step starts the lesson again, but needs no title.
+            titles.hide();
         }
     }
 
     @Override
     public void showAgain() {
-        lessons.review().showAgain();
+        if (!model.titles().isShown()) {
+            lessons.review().showAgain();
+        }
     }
 
     @Override
@@ -61,11 +81,6 @@ record LectureRoom(
     @Override
     public BooleanProperty frozenProperty() {
         return layout.frozenProperty();
-    }
-
-    @Override
-    public BooleanProperty titleShownProperty() {
-        return layout.view().titleShownProperty();
     }
 
     @Override

@@ -36,9 +36,6 @@ public final class AutoPlay {
 
     /// The parts of the window around the lesson.
     public interface Room {
-        /// Whether the lesson's title page covers the view in a lecture.
-        BooleanProperty titleShownProperty();
-
         /// Whether the cluster and its picture stand still.
         BooleanProperty frozenProperty();
 
@@ -95,15 +92,7 @@ public final class AutoPlay {
         this.lessons = lessons;
         this.current = current;
         this.windowParts = room;
-        script =
-                new AutoScript(
-                        model,
-                        lessons,
-                        sessions,
-                        challenges,
-                        current,
-                        room.titleShownProperty(),
-                        this::startNext);
+        script = new AutoScript(model, lessons, sessions, challenges, current, this::startNext);
         auto.stateProperty().subscribe((_, state) -> enter(state));
         model.lessonProperty().subscribe((_, _) -> auto.announcementProperty().set(""));
     }

@@ -18,10 +18,10 @@ import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.PuzzleTexts;
 import dev.vitrine.ui.model.SettingText;
+import dev.vitrine.ui.model.TitlePages;
+import dev.vitrine.ui.model.TitlePages.Page;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
-
-import javafx.beans.property.BooleanProperty;
 
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,6 @@ final class AutoScript {
     private final Sessions sessions;
     private final Challenges challenges;
     private final CurrentSession current;
-    private final BooleanProperty titleShown;
     private final Runnable startNext;
     private int repairs;
 
@@ -87,7 +86,6 @@ final class AutoScript {
 
     private boolean isGoalRead;
 
-    /// @param titleShown whether the lesson's title page covers the view in a lecture
     /// @param startNext runs after the end of a lesson
     AutoScript(
             LessonModel model,
@@ -95,14 +93,12 @@ final class AutoScript {
             Sessions sessions,
             Challenges challenges,
             CurrentSession current,
-            BooleanProperty titleShown,
             Runnable startNext) {
         this.model = model;
         this.lessons = lessons;
         this.sessions = sessions;
         this.challenges = challenges;
         this.current = current;
-        this.titleShown = titleShown;
         this.startNext = startNext;
         model.lessonProperty()
                 .subscribe(() -> {
@@ -128,10 +124,15 @@ final class AutoScript {
     Optional<Input> next() {
         Lesson lesson = model.lessonProperty().get();
         Phase phase = model.phaseProperty().get();
-        if (titleShown.get()) {
+        TitlePages titles = model.titles();
+        Page page = titles.pageProperty().get();
+        if (page == Page.LESSON) {
             // The second half of a puzzle has the title of the first.
             long titleMs = model.puzzle().isPreventing() ? 0 : LOOK_MS + THINK_MS;
-            return Optional.of(new Input(List.of("title"), titleMs, () -> titleShown.set(false)));
+            return Optional.of(new Input(List.of(page), titleMs, titles::goOn));
+        } else if (page == Page.CHAPTER) {
+            long titleMs = readMs(titles.titleOf(titles.chapter()));
+            return Optional.of(new Input(List.of(page, titles.chapter()), titleMs, titles::goOn));
         } else if (phase == Phase.FAILED || repairs > REPAIRS_MAX) {
             return Optional.of(end(model.narrationProperty().get()));
         } else if (lesson == null) {

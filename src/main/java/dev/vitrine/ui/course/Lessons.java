@@ -66,6 +66,15 @@ public final class Lessons {
                         model.lectureProperty())) {
             each.addListener(_ -> offerNext());
         }
+        modes.currentProperty().subscribe(this::findTalk);
+    }
+
+    private void findTalk(Mode mode) {
+        if (mode instanceof Mode.InLesson(Path file, Lesson lesson) && list.canEdit(file)) {
+            model.talkProperty().set(lesson);
+        } else {
+            model.talkProperty().set(null);
+        }
     }
 
     /// Updates the name of the next lesson on the first screen and on the last page.
@@ -86,10 +95,11 @@ public final class Lessons {
         }
     }
 
+    /// Nothing follows the user's own file, because it belongs to no course.
     private Optional<Entry> next() {
         Catalogue all = list.catalogueProperty().get();
         Path file = playing().orElse(null);
-        if (all == null || file == null) {
+        if (all == null || file == null || list.canEdit(file)) {
             return Optional.empty();
         }
         return model.lectureProperty().get() ? all.afterInLecture(file) : all.after(file);

@@ -32,7 +32,8 @@ import java.time.ZoneId;
 public final class Lecture implements LectureKeys.Actions, AutoCloseable {
     /// The main window's operations that a lecture uses.
     public interface Room {
-        /// Presses the main button; after the end of a lesson, starts the next one.
+        /// Leaves a title page, or presses the main button. After the end of a lesson, starts the
+        /// next one.
         void goOn();
 
         void goBack();
@@ -47,9 +48,6 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
         /// Whether the cluster stands still for a question.
         BooleanProperty frozenProperty();
-
-        /// Whether the lesson's title page covers the view.
-        BooleanProperty titleShownProperty();
 
         /// Shows only the lesson, in large letters.
         ///
@@ -98,11 +96,17 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
                         this::end);
         scene.addEventFilter(MouseEvent.MOUSE_MOVED, event -> cover.offerExit(isOn()));
         LectureKeys.install(scene, this);
-        model.titleProperty()
-                .subscribe((before, title) ->
-                        room.titleShownProperty().set(isOn() && !title.isEmpty()));
+        model.titleProperty().subscribe((_, title) -> showTitle(isOn() && !title.isEmpty()));
         readScreens();
         Screen.getScreens().addListener(onScreens);
+    }
+
+    private void showTitle(boolean isShown) {
+        if (isShown) {
+            model.titles().showLesson();
+        } else {
+            model.titles().hide();
+        }
     }
 
     private void readScreens() {
@@ -134,6 +138,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
             time = begun;
             model.setLecture(true);
             room.begin(LectureKeys.spoken());
+            showTitle(model.isTalk() && model.isAtStart());
             cover.offerExit(true);
             windows = new LectureWindows(stage, screens, () -> speakerScene(begun));
         }
@@ -157,7 +162,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
             cover.offerExit(false);
             cover.setDark(false);
             room.frozenProperty().set(false);
-            room.titleShownProperty().set(false);
+            model.titles().hide();
             open.close();
             model.setLecture(false);
             room.end();
@@ -171,40 +176,29 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     // ---- the speaker's keys --------------------------------------------------------------------
 
-    /// Removes the dark screen or else the title page, and returns whether either was shown. The
-    /// key then does nothing else, so that the class misses no step.
-    private boolean dismissCover() {
+    /// On a dark screen the key only makes it light again, so that the class misses no step.
+    private void move(Runnable command) {
         if (cover.darkProperty().get()) {
             cover.setDark(false);
-            return true;
+        } else {
+            room.frozenProperty().set(false);
+            command.run();
         }
-        boolean wasTitle = room.titleShownProperty().get();
-        room.titleShownProperty().set(false);
-        return wasTitle;
     }
 
     @Override
     public void goOn() {
-        if (!dismissCover()) {
-            room.frozenProperty().set(false);
-            room.goOn();
-        }
+        move(room::goOn);
     }
 
     @Override
     public void goBack() {
-        if (!dismissCover()) {
-            room.frozenProperty().set(false);
-            room.goBack();
-        }
+        move(room::goBack);
     }
 
     @Override
     public void showAgain() {
-        if (!dismissCover()) {
-            room.frozenProperty().set(false);
-            room.showAgain();
-        }
+        move(room::showAgain);
     }
 
     @Override
@@ -239,7 +233,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     @Override
     public void vote(int digit) {
-        if (!room.titleShownProperty().get()) {
+        if (!model.titles().isShown()) {
             room.vote(digit);
         }
     }
@@ -251,7 +245,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     @Override
     public void typeNextCount() {
-        if (!room.titleShownProperty().get()) {
+        if (!model.titles().isShown()) {
             model.typeNextCount();
         }
     }

@@ -20,8 +20,7 @@ record LectureTime(Clock clock, Instant began, String lesson) {
     /// @param last the timer of the previous lecture; null for none
     static LectureTime of(LessonModel model, Clock clock, @Nullable LectureTime last) {
         String lesson = model.titleProperty().get();
-        boolean isAtStart = model.chapterProperty().get() <= 1 && model.stepProperty().get() <= 1;
-        return last != null && last.lesson.equals(lesson) && !isAtStart
+        return last != null && last.lesson.equals(lesson) && !model.isAtStart()
                 ? last
                 : new LectureTime(clock, clock.instant(), lesson);
     }

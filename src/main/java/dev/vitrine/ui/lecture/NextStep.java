@@ -1,9 +1,14 @@
 package dev.vitrine.ui.lecture;
 
+import static dev.vitrine.support.text.Texts.say;
+
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.expression.TextWithValues;
+import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.ui.model.TitlePages;
+import dev.vitrine.ui.model.TitlePages.Page;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +22,25 @@ record NextStep(String narration, String question) {
     private static final String LATER = "…";
     private static final NextStep NONE = new NextStep("", "");
 
+    /// What the class sees next: the title of a chapter, the step behind a title page, or the
+    /// following step.
+    static NextStep in(LessonModel model) {
+        TitlePages titles = model.titles();
+        Page page = titles.pageProperty().get();
+        Lesson lesson = model.lessonProperty().get();
+        NextStep step =
+                page == Page.LESSON || page == Page.CHAPTER
+                        ? after(lesson, titles.chapter(), 0)
+                        : after(lesson, model.chapterProperty().get(), model.stepProperty().get());
+        return titles.chapterToCome()
+                .map(number -> say("Chapter %d: %s", number, titles.titleOf(number)))
+                .map(title -> new NextStep(title, ""))
+                .orElse(step);
+    }
+
     /// @param chapter of the current step, from 1
     /// @param step from 1; 0 before the first one
-    static NextStep after(@Nullable Lesson lesson, int chapter, int step) {
+    private static NextStep after(@Nullable Lesson lesson, int chapter, int step) {
         if (lesson == null || chapter < 1 || chapter > lesson.chapters().size()) {
             return NONE;
         }

@@ -80,6 +80,7 @@ final class SpeakerView extends GridPane {
                         model.chapterProperty(),
                         model.stepProperty(),
                         model.notesProperty(),
+                        model.titles().pageProperty(),
                         frozen,
                         dark)) {
             each.addListener(changed -> show());
@@ -133,11 +134,7 @@ final class SpeakerView extends GridPane {
     }
 
     private void show() {
-        NextStep after =
-                NextStep.after(
-                        model.lessonProperty().get(),
-                        model.chapterProperty().get(),
-                        model.stepProperty().get());
+        NextStep after = NextStep.in(model);
         next.setText(
                 after.narration().isEmpty() ? say("The end of the lesson.") : after.narration());
         question.setText(after.question().isEmpty() ? "" : say("Question: %s", after.question()));

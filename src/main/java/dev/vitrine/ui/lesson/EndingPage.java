@@ -7,6 +7,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Ending;
+import dev.vitrine.ui.model.Ending.Missed;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.panel.PanelParts;
@@ -35,7 +36,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The end of a lesson.
+/// The end of a lesson. The end of a talk has no link to another lesson or to an exercise.
 ///
 /// ```text
 /// That was “…”. You predicted 3 of 5.
@@ -209,7 +210,9 @@ final class EndingPage extends VBox {
             column.getChildren()
                     .add(
                             new MissedQuestions(
-                                    ending.missed(), model.lectureProperty().get(), actions));
+                                    ending.missed().stream().map(this::unlinkInTalk).toList(),
+                                    model.lectureProperty().get(),
+                                    actions));
         }
         // In the lesson view, omit the variation that already had a page of its own.
         List<String> variations =
@@ -235,11 +238,17 @@ final class EndingPage extends VBox {
             measure.setOnAction(event -> actions.measure());
             column.getChildren().add(measure);
         }
-        if (lesson != null && !lesson.wording().practice().isEmpty()) {
+        if (lesson != null && !model.isTalk() && !lesson.wording().practice().isEmpty()) {
             actions.find(lesson.wording().practice())
                     .ifPresent(exercise -> column.getChildren().add(practice(exercise)));
         }
         return column;
+    }
+
+    private Missed unlinkInTalk(Missed missed) {
+        return model.isTalk()
+                ? new Missed(missed.question(), missed.given(), missed.right(), "")
+                : missed;
     }
 
     private Hyperlink practice(Catalogue.Entry exercise) {
@@ -304,6 +313,8 @@ final class EndingPage extends VBox {
         Button again = new Button(diagnosis == null ? say("Start again") : say("Next case"));
         again.setId("start-again");
         again.setMinWidth(USE_PREF_SIZE);
+        PanelParts.show(
+                again, diagnosis != null || !model.isTalk() || !model.lectureProperty().get());
         again.setOnAction(event -> {
             model.forgetVotes();
             if (diagnosis == null) {

@@ -143,6 +143,8 @@ public final class LessonModel {
     private final BooleanProperty lecture = new SimpleBooleanProperty(this, "lecture");
     private final ObjectProperty<@Nullable Lesson> lesson =
             new SimpleObjectProperty<>(this, "lesson");
+    private final ObjectProperty<@Nullable Lesson> talk = new SimpleObjectProperty<>(this, "talk");
+    private final TitlePages titles = new TitlePages(talk, lecture, chapter, step);
     private final DiagnosisModel diagnosis = new DiagnosisModel(lesson);
     private final StringProperty notes = new SimpleStringProperty(this, "notes", "");
     private final ObservableList<Chapter> chapters = FXCollections.observableArrayList();
@@ -273,6 +275,11 @@ public final class LessonModel {
 
     public boolean isAtFirstStep() {
         return chapter.get() == 1 && step.get() == 1;
+    }
+
+    /// Whether the lesson is at its first step, or has not reached a step yet.
+    public boolean isAtStart() {
+        return phase.get() == Phase.RUNNING && chapter.get() <= 1 && step.get() <= 1;
     }
 
     /// The turn that the student is asked to do; null for none, and while *Auto* does it.
@@ -593,6 +600,20 @@ public final class LessonModel {
     /// The lesson that is played; null while it is loaded, and for none.
     public ReadOnlyObjectProperty<@Nullable Lesson> lessonProperty() {
         return lesson;
+    }
+
+    /// The current lesson if it is a talk: the user's own file, which belongs to no course.
+    /// Otherwise null.
+    public ObjectProperty<@Nullable Lesson> talkProperty() {
+        return talk;
+    }
+
+    public boolean isTalk() {
+        return talk.get() != null;
+    }
+
+    public TitlePages titles() {
+        return titles;
     }
 
     /// The speaker's notes for this step in a lecture; may be empty.

@@ -2,6 +2,7 @@ package dev.vitrine.ui.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.ui.Fx;
@@ -151,6 +152,25 @@ final class EndingPageTest {
             });
         }
         assertThat(started).containsExactly(Path.of("task.json"));
+    }
+
+    @Test
+    void talkHasNoLinkIntoTheCourse() throws IOException {
+        String file = Files.readString(COOKS).replace("first-consumer", "task");
+        Lesson talk = LessonReader.read("own.json", file);
+        LessonModel model = new LessonModel();
+        model.talkProperty().set(talk);
+        model.begin(talk);
+        model.endingProperty()
+                .set(new Ending(0, 1, List.of(missed("four-cooks")), List.of(), List.of()));
+
+        List<String> links =
+                Fx.on(() ->
+                        page(model, new ArrayList<>()).lookupAll(".hyperlink").stream()
+                                .map(link -> ((Hyperlink) link).getText())
+                                .toList());
+
+        assertThat(links).noneMatch(text -> text.contains("Four cooks") || text.contains("Task"));
     }
 
     @Test
