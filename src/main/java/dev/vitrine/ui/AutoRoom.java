@@ -33,6 +33,11 @@ record AutoRoom(
     }
 
     @Override
+    public void beginLecture() {
+        lecture.start();
+    }
+
+    @Override
     public void askToDiscardMoves(Runnable then) {
         overlays.askToDiscardMoves(then);
     }

@@ -302,6 +302,22 @@ final class AutoAndStudentTest {
     }
 
     @Test
+    void aLoopReturnsToTheFullScreenAfterEscape() throws IOException {
+        open("lesson-1", NEVER);
+        AutoPlay.Programme loop = new AutoPlay.Programme(List.of(file("lesson-1")), true);
+        run(() -> open.window().autoPlay().start(loop));
+        run(() -> open.window().lecture().start());
+        open.robot.type(KeyCode.ESCAPE);
+        awaitAuto(State.PAUSED);
+        Await.until("the window", () -> !open.window().lecture().isOn());
+
+        setPace(0);
+        run(model.auto()::onInput);
+
+        Await.until("the lecture", () -> open.window().lecture().isOn());
+    }
+
+    @Test
     void theLargeSentenceAnnouncesEachMoveAndTheRemedy() throws IOException {
         open("break-lost-order", 0.01, "break-lost-order");
         open.click("#auto-play");

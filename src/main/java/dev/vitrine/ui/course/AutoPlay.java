@@ -12,6 +12,7 @@ import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.run.CurrentSession;
 
 import javafx.animation.AnimationTimer;
+import javafx.application.Platform;
 import javafx.beans.property.BooleanProperty;
 
 import java.nio.file.Path;
@@ -41,6 +42,9 @@ public final class AutoPlay {
 
         /// Shows the lesson view, and closes everything that covers it.
         void showLesson();
+
+        /// Shows the lesson on the full screen.
+        void beginLecture();
 
         /// @param then runs if the student agrees to lose the moves of a puzzle
         void askToDiscardMoves(Runnable then);
@@ -80,6 +84,9 @@ public final class AutoPlay {
 
     private boolean holdsTime;
 
+    /// Whether the window has shown a lecture. A paused loop then resumes as a lecture.
+    private boolean hasShownLecture;
+
     public AutoPlay(
             LessonModel model,
             Lessons lessons,
@@ -93,7 +100,8 @@ public final class AutoPlay {
         this.current = current;
         this.windowParts = room;
         script = new AutoScript(model, lessons, sessions, challenges, current, this::startNext);
-        auto.stateProperty().subscribe((_, state) -> enter(state));
+        auto.stateProperty().subscribe(this::onState);
+        model.lectureProperty().subscribe(isLecture -> hasShownLecture |= isLecture);
         model.lessonProperty().subscribe((_, _) -> auto.announcementProperty().set(""));
     }
 
@@ -106,6 +114,20 @@ public final class AutoPlay {
     /// @param share the factor for all waiting times; for tests
     public void setPace(double share) {
         pace = share;
+    }
+
+    private void onState(State before, State now) {
+        enter(now);
+        if (before == State.PAUSED && now == State.PLAYING && programme.loops && hasShownLecture) {
+            // Later, because the loop may still have to start a lesson.
+            Platform.runLater(this::returnToLecture);
+        }
+    }
+
+    private void returnToLecture() {
+        if (auto.isPlaying() && hasLesson() && !model.lectureProperty().get()) {
+            windowParts.beginLecture();
+        }
     }
 
     private void enter(State state) {
