@@ -145,7 +145,9 @@ final class HandoutTest {
         assertThat(run("handout", lesson + "", "-o", "-")).isZero();
         assertThat(out.toString()).doesNotContain("Many say 2.");
         assertThat(run("handout", lesson + "", "--notes", "-o", "-")).isZero();
-        assertThat(out.toString()).contains("For the speaker: Many say 2.");
+        assertThat(out.toString())
+                .contains("<aside class=\"speaker-notes\">For the speaker: Many say 2.")
+                .contains(".speaker-notes {");
         assertThat(run("handout", lesson + "", "--notes", "--no-answers")).isEqualTo(2);
     }
 

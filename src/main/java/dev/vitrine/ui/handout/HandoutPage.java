@@ -64,7 +64,8 @@ public final class HandoutPage {
             question += step.question().isQuestion() ? 1 : 0;
             write(step, question);
             if (hasNotes && !step.notes().isEmpty()) {
-                html.text("p", say("For the speaker: %s", step.notes()), "class", "turn");
+                String notes = say("For the speaker: %s", step.notes());
+                html.text("aside", notes, "class", "speaker-notes");
             }
         }
         if (chapter > 0) {
