@@ -18,8 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,20 +58,6 @@ class DocsTest {
         }
         assertThat(titles).contains("Timeline", "Why?");
         assertThat(firstOfEachMatch(MANUAL, "(?m)^### (.+)")).containsAll(titles);
-    }
-
-    @Test
-    void manualNamesTheKeysThatTheWindowLists() throws IOException {
-        Set<String> listed = new TreeSet<>();
-        for (String file : List.of("ui/panel/KeysSheet.java", "ui/lecture/LectureKeys.java")) {
-            firstOfEachMatch(SOURCES.resolve(file).toString(), "new Row\\([^\"]*\"([^\"]+)")
-                    .forEach(keys -> listed.addAll(List.of(keys.split(" {2}"))));
-        }
-        // The keys are the first column of their tables.
-        Set<String> named = new TreeSet<>();
-        firstOfEachMatch(MANUAL, "(?m)^\\| `(.+?)` \\|")
-                .forEach(keys -> named.addAll(List.of(keys.split("`, `"))));
-        assertThat(named).contains("Shift K").containsExactlyElementsOf(listed);
     }
 
     @Test

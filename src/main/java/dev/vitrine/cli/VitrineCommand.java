@@ -10,10 +10,9 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.file.Plans;
-import dev.vitrine.lesson.json.FileKind;
-import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.saved.ClusterFile;
+import dev.vitrine.run.saved.VitrineFile;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.failure.FailureLog;
 import dev.vitrine.support.failure.UnloadedLibrary;
@@ -285,14 +284,15 @@ public final class VitrineCommand implements Callable<Integer> {
             WindowLauncher.launch(StartOptions.ofData(data).with(setup));
             return 0;
         }
-        if (file != null && ClusterFile.isSavedCluster(file)) {
+        VitrineFile kind = file == null ? null : VitrineFile.of(file);
+        if (file != null && kind == VitrineFile.CLUSTER) {
             return openCluster(file);
         }
-        if (file != null && OwnCourse.isOne(file)) {
+        if (file != null && kind == VitrineFile.COURSE) {
             return openCourse(file);
         }
         if (cluster.given().isEmpty()) {
-            return file == null ? openFreePlay() : open(file);
+            return file == null ? openFreePlay() : open(file, kind == VitrineFile.LESSON);
         }
         if (file != null) {
             throw new CommandException(
@@ -354,7 +354,7 @@ public final class VitrineCommand implements Callable<Integer> {
         return 0;
     }
 
-    private int open(Path path) {
+    private int open(Path path, boolean isLesson) {
         if (!Files.exists(path)) {
             throw new CommandException("there is no command or file '" + path + "'");
         }
@@ -364,22 +364,13 @@ public final class VitrineCommand implements Callable<Integer> {
                             + " is a folder; to open the cluster stored in it, use --data; a course"
                             + " needs a course.json");
         }
-        if (isMeantAsLesson(path)) {
+        if (isLesson) {
             return spec.commandLine().execute("play", path.toString());
         }
         RecordingFile.check(path);
         checkDisplay("export " + path + " --events FILE writes its events as text");
         WindowLauncher.openRun(path);
         return 0;
-    }
-
-    /// `play` also explains an archive or a document.
-    private static boolean isMeantAsLesson(Path path) {
-        return switch (FileKind.of(path)) {
-            case GZIP -> false;
-            case ZIP, OTHER_ARCHIVE, TAR, PDF, PICTURE, WEB_PAGE, RICH_TEXT -> true;
-            case OTHER -> JsonFile.hasSuffix(path.toString());
-        };
     }
 
     /// @param instead a command that works without a window

@@ -356,6 +356,11 @@ public final class StageLayout implements DrawingSource {
         choose((chosen == null ? shown : chosen).next(step));
     }
 
+    /// False at the last level in that direction.
+    public boolean canZoom(int step) {
+        return chosen == null || chosen.next(step) != chosen;
+    }
+
     @Override
     public boolean moved(Gesture gesture) {
         if (gesture.kind() != Gesture.Kind.ZOOM) {

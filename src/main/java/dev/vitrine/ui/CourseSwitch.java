@@ -3,6 +3,9 @@ package dev.vitrine.ui;
 import dev.vitrine.ui.catalogue.CoursePage;
 import dev.vitrine.ui.course.LessonLayout;
 
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Node;
 
 import org.jspecify.annotations.Nullable;
@@ -16,6 +19,7 @@ final class CourseSwitch {
     private final LessonLayout layout;
     private final Node stage;
     private final Supplier<CoursePage> create;
+    private final BooleanProperty shown = new SimpleBooleanProperty();
     private @Nullable CoursePage page;
 
     /// @param stage the stage of the layout with all panels; gets the focus when the page closes
@@ -34,14 +38,19 @@ final class CourseSwitch {
         return page;
     }
 
+    ReadOnlyBooleanProperty shownProperty() {
+        return shown;
+    }
+
     boolean isShown() {
-        return !regions.layouts().isVisible();
+        return shown.get();
     }
 
     void show() {
         if (!isShown()) {
             regions.layouts().setVisible(false);
-            regions.root().getChildren().addFirst(page());
+            regions.pages().getChildren().add(page());
+            shown.set(true);
             page().enter();
         }
     }
@@ -52,8 +61,9 @@ final class CourseSwitch {
             return false;
         }
         page().glossary().hide();
-        regions.root().getChildren().remove(page());
+        regions.pages().getChildren().remove(page());
         regions.layouts().setVisible(true);
+        shown.set(false);
         if (layout.isShown()) {
             layout.view().focusText();
         } else {

@@ -6,14 +6,19 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.edit.EditedFile;
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.support.failure.UserFacingException;
+import dev.vitrine.ui.command.Command;
+import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.UnsavedWork;
 import dev.vitrine.ui.course.Mode;
 import dev.vitrine.ui.course.UserLessons;
 import dev.vitrine.ui.edit.EditorPage;
-import dev.vitrine.ui.edit.Sharing;
 import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.theme.LiveText;
+
+import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +29,11 @@ import java.util.Optional;
 
 /// Opens the lesson editor, and switches between the editor and playing the lesson or recording
 /// more steps. On the JavaFX thread.
-final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
+final class EditorSwitch implements UnsavedWork.Source {
     private final FullPage.Parts parts;
     private final FullPage fullPage;
     private final UserLessons own;
-    private final Sharing sharing;
+    private final List<Labeled> buttons;
     private final Notifications notifications;
     private final UnsavedNotice unsaved;
     private Appearance.@Nullable Style style;
@@ -47,13 +52,21 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
             FullPage.Parts parts,
             FullPage place,
             UserLessons own,
-            Sharing sharing,
+            CommandSet commands,
             Notifications notifications,
             UnsavedNotice unsaved) {
         this.parts = parts;
         this.fullPage = place;
         this.own = own;
-        this.sharing = sharing;
+        MenuButton share = commands.attach(Command.EXPORT_LESSON, new MenuButton());
+        share.setId("edit-share");
+        LiveText.keep(share.textProperty(), Command.EXPORT_LESSON::text);
+        buttons =
+                List.of(
+                        commands.button(Command.UNDO),
+                        commands.button(Command.REDO),
+                        share,
+                        commands.button(Command.PLAY_EDITED));
         this.notifications = notifications;
         this.unsaved = unsaved;
     }
@@ -90,7 +103,7 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
             // file is saved.
             notifications.begin("");
             close();
-            EditorPage created = new EditorPage(read, this, sharing);
+            EditorPage created = new EditorPage(read, this::recordMore);
             Optional.ofNullable(style).ifPresent(created::applyTheme);
             page = created;
             listed = created.lesson();
@@ -107,24 +120,29 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
     /// Shows the editor's page when the editor mode begins.
     void show() {
         EditorPage shown = Objects.requireNonNull(page);
-        var _ = fullPage.show(shown);
+        var _ = fullPage.show(shown, shown.tools(buttons));
         shown.enter();
     }
 
-    @Override
-    public void showLessons() {
-        listIfChanged();
-        parts.course().show();
+    /// The page of the editor mode.
+    EditorPage page() {
+        return Objects.requireNonNull(page);
     }
 
-    @Override
-    public void play(Path file) {
+    /// Saves the lesson before the user leaves its page.
+    void saveAndList() {
+        page().saveNow();
         listIfChanged();
-        parts.lessons().start(file, 1);
     }
 
-    @Override
-    public void recordMore(Lesson lesson) {
+    void play() {
+        if (page().saveNow()) {
+            listIfChanged();
+            parts.lessons().start(page().file(), 1);
+        }
+    }
+
+    private void recordMore(Lesson lesson) {
         EditorPage edited = Objects.requireNonNull(page);
         fullPage.showPanels(say("Back to the editor"));
         back = () -> enter(edited.file());
@@ -132,7 +150,7 @@ final class EditorSwitch implements EditorPage.Actions, UnsavedWork.Source {
                 .playFreelyAfter(
                         lesson,
                         start -> {
-                            parts.bar().backToLesson("‹ " + say("Add my actions to the lesson"));
+                            parts.bar().backToLesson(say("Add my actions to the lesson"));
                             notifications.report(
                                     say(
                                             "The lesson ends here. What you do now becomes its next"

@@ -4,6 +4,8 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.ui.command.Command;
+import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
@@ -12,19 +14,25 @@ import dev.vitrine.ui.course.ProgressEvent;
 import dev.vitrine.ui.course.StudentProgress;
 import dev.vitrine.ui.exercise.ExercisePage;
 
+import javafx.scene.control.Button;
+import javafx.scene.control.ToggleButton;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
+import java.util.Objects;
 
 /// Shows the page of an exercise in place of the lesson view. The window has no cluster of its own
 /// meanwhile, so that the tests can have its port. On the JavaFX thread.
-final class ExerciseSwitch implements ExercisePage.Actions {
+final class ExerciseSwitch {
     private final FullPage.Parts parts;
     private final WindowPreferences preferences;
     private final FilePrompt files;
     private final Commands commands;
     private final FullPage fullPage;
     private final StudentProgress progress;
+    private final ToggleButton task;
+    private final Button hint;
     private Appearance.@Nullable Style style;
     private @Nullable Open open;
     private volatile Runnable clusterEnd = () -> {};
@@ -37,7 +45,11 @@ final class ExerciseSwitch implements ExercisePage.Actions {
             FilePrompt files,
             Commands commands,
             FullPage place,
-            StudentProgress progress) {
+            StudentProgress progress,
+            CommandSet buttons) {
+        task = buttons.toggle(Command.TASK);
+        hint = buttons.attach(Command.HINT, new Button());
+
         this.parts = parts;
         this.preferences = preferences;
         this.files = files;
@@ -57,7 +69,14 @@ final class ExerciseSwitch implements ExercisePage.Actions {
     /// starts it.
     void open(Path file, Lesson lesson) {
         ExercisePage.Source source = new ExercisePage.Source(lesson, file, parts.list().name(file));
-        ExercisePage page = new ExercisePage(source, this, preferences, files, commands);
+        ExercisePage page =
+                new ExercisePage(
+                        source,
+                        this::onTested,
+                        () -> clusterEnd.run(),
+                        preferences,
+                        files,
+                        commands);
         page.kafkaPortProperty().subscribe((was, now) -> choosePort(now));
         if (style != null) {
             page.applyTheme(style);
@@ -67,6 +86,11 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         show(page);
     }
 
+    /// The page of the exercise mode.
+    ExercisePage page() {
+        return Objects.requireNonNull(open).page;
+    }
+
     private void choosePort(boolean isKafkas) {
         if (isKafkas != parts.choice().usesKafkaPort()) {
             parts.choice().useKafkaPort(isKafkas);
@@ -74,7 +98,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
     }
 
     private void show(ExercisePage page) {
-        clusterEnd = fullPage.show(page);
+        clusterEnd = fullPage.show(page, page.tools(task, hint));
         page.kafkaPortProperty().set(parts.choice().usesKafkaPort());
 
         page.focus();
@@ -90,15 +114,9 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         }
     }
 
-    @Override
-    public void showLessons() {
-        parts.course().show();
-    }
-
     /// Shows the panels with a copy of the shown test's recording, or with a new cluster before the
     /// first test.
-    @Override
-    public void explore() {
+    void explore() {
         Open now = open;
         if (now == null) {
             return;
@@ -127,8 +145,7 @@ final class ExerciseSwitch implements ExercisePage.Actions {
         fullPage.showPanels(say("Back to the exercise"));
     }
 
-    @Override
-    public void onTested(int passed) {
+    private void onTested(int passed) {
         if (open != null) {
             progress.store(
                     new ProgressEvent(
@@ -136,11 +153,6 @@ final class ExerciseSwitch implements ExercisePage.Actions {
                             open.source.lesson(),
                             new ProgressEvent.Tested(passed)));
         }
-    }
-
-    @Override
-    public void awaitNoCluster() {
-        clusterEnd.run();
     }
 
     /// Ends the exercise. Blocks until its program has exited.

@@ -1,5 +1,6 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.ui.command.Tools;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.course.ClusterChoice;
 import dev.vitrine.ui.course.LessonLayout;
@@ -9,6 +10,9 @@ import dev.vitrine.ui.course.Modes;
 import dev.vitrine.ui.course.Sessions;
 import dev.vitrine.ui.run.TimeTravel;
 
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
 
@@ -18,7 +22,7 @@ final class FullPage {
     /// The parts of the window that such a page hides, shows or switches to.
     record Parts(
             WindowRegions regions,
-            TopBar bar,
+            RunTools bar,
             LessonLayout layout,
             CourseSwitch course,
             Lessons lessons,
@@ -31,6 +35,7 @@ final class FullPage {
     private final Parts parts;
     private final StackPane place = new StackPane();
     private final Node covered;
+    private final ObjectProperty<Tools> tools = new SimpleObjectProperty<>(Tools.NONE);
 
     FullPage(Parts parts, Notifications notifications) {
         this.parts = parts;
@@ -45,10 +50,15 @@ final class FullPage {
         return covered.isVisible();
     }
 
+    /// The tools of the shown page.
+    ReadOnlyObjectProperty<Tools> toolsProperty() {
+        return tools;
+    }
+
     /// Shows the page, and starts to end the window's cluster.
     ///
     /// @return a task that blocks until the cluster has ended; any thread may run it
-    Runnable show(Node page) {
+    Runnable show(Node page, Tools ofPage) {
         place.getChildren().setAll(page);
         parts.course.hide();
         parts.layout.open();
@@ -57,6 +67,7 @@ final class FullPage {
         covered.setVisible(true);
         covered.toFront();
         covered.applyCss();
+        tools.set(ofPage);
         return clusterEnd;
     }
 
@@ -64,6 +75,7 @@ final class FullPage {
         place.getChildren().clear();
         covered.setVisible(false);
         parts.layout.view().setVisible(parts.layout.isShown());
+        tools.set(Tools.NONE);
     }
 
     /// Hides the page, and shows the layout with all panels.
@@ -72,6 +84,6 @@ final class FullPage {
     void showPanels(String back) {
         hide();
         parts.layout.explore();
-        parts.bar.backToLesson("‹ " + back);
+        parts.bar.backToLesson(back);
     }
 }

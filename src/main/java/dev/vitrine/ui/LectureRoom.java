@@ -108,11 +108,6 @@ record LectureRoom(
     }
 
     @Override
-    public void toggleKeys() {
-        overlays.toggleKeys();
-    }
-
-    @Override
     public boolean closeSheet() {
         return overlays.hide() || layout.view().glossary().hide();
     }

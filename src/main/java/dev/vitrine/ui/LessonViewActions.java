@@ -47,9 +47,6 @@ record LessonViewActions(
         ViewTabs tabs,
         TextExport exports,
         Supplier<LessonLayout> layout,
-        Runnable onLessons,
-        Runnable onPresent,
-        Consumer<Path> onEdit,
         Consumer<Headline> onWhy)
         implements LessonView.Actions {
     @Override
@@ -150,11 +147,6 @@ record LessonViewActions(
     }
 
     @Override
-    public void showLessons() {
-        onLessons.run();
-    }
-
-    @Override
     public void explainCause() {
         layout.get().cause().ifPresent(onWhy);
     }
@@ -183,16 +175,6 @@ record LessonViewActions(
     @Override
     public void measure() {
         comparisons.show();
-    }
-
-    @Override
-    public void present() {
-        onPresent.run();
-    }
-
-    @Override
-    public void setHalfSpeed(boolean chosen) {
-        layout.get().setHalfSpeed(chosen);
     }
 
     @Override
@@ -234,15 +216,5 @@ record LessonViewActions(
     @Override
     public void saveRun() {
         challenges.saveRun();
-    }
-
-    @Override
-    public boolean canEdit() {
-        return lessons.playing().filter(list::canEdit).isPresent();
-    }
-
-    @Override
-    public void edit() {
-        lessons.playing().ifPresent(onEdit);
     }
 }

@@ -18,7 +18,7 @@ record ModeParts(
         CourseSwitch course,
         ExerciseSwitch exercises,
         EditorSwitch editor,
-        TopBar bar,
+        RunTools bar,
         FilmBar filmBar,
         Overlays overlays)
         implements Modes.Parts {
@@ -46,12 +46,15 @@ record ModeParts(
         }
     }
 
-    /// The first screen and free play can begin behind the page of the course.
+    /// The first screen can begin behind the page of the course.
     @Override
     public void begin(Mode next) {
         switch (next) {
             case Mode.Welcome _ -> layout.shownProperty().set(true);
-            case Mode.FreePlay _ -> layout.explore();
+            case Mode.FreePlay _ -> {
+                course.hide();
+                layout.explore();
+            }
             case Mode.InLesson _, Mode.Puzzle _, Mode.Challenge _ -> {
                 course.hide();
                 layout.open();

@@ -217,6 +217,10 @@ final class NewsActions implements NewsBar.Actions {
         }
     }
 
+    boolean canShowAgain() {
+        return phase().isPresent() || (headline != null && canReplay(headline));
+    }
+
     @Override
     public void showAgain() {
         News news = headline != null && canReplay(headline) ? headline.news() : null;

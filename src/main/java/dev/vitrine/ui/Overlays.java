@@ -74,17 +74,13 @@ final class Overlays {
         return wasShown;
     }
 
-    void showKeys() {
-        KeysSheet keys = new KeysSheet(isLecture);
-        keys.setOnMouseClicked(event -> hideSheet());
-        show(keys);
-    }
-
     void toggleKeys() {
         if (sheet instanceof KeysSheet) {
             hideSheet();
         } else {
-            showKeys();
+            KeysSheet keys = new KeysSheet(isLecture);
+            keys.setOnMouseClicked(event -> hideSheet());
+            show(keys);
         }
     }
 
@@ -143,6 +139,11 @@ final class Overlays {
         RemarksSheet question = new RemarksSheet(remarks, this::hideSheet, then);
         show(question);
         question.focusSave();
+    }
+
+    /// Whether a sheet or a form is open.
+    boolean isShown() {
+        return sheet != null || forms.isOpen();
     }
 
     boolean isFormOpen() {

@@ -20,6 +20,7 @@ import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.geometry.Side;
 import javafx.scene.Node;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -115,10 +116,9 @@ final class Panels {
     /// Puts the panels and the bars into the window.
     ///
     /// @param messages its pane holds the stage and the window's notifications
-    /// @param glossary opens over the right side, below the top bar
+    /// @param glossary opens over the right side, below the metrics
     void arrange(
             WindowRegions regions,
-            Node topBar,
             Notifications messages,
             NewsActions news,
             Node filmBar,
@@ -161,7 +161,7 @@ final class Panels {
         VBox bars = new VBox(filmBar, lastRow);
 
         frame.setBottom(new VBox(news.bar(), fold(Side.BOTTOM), bars));
-        VBox top = new VBox(topBar, metrics);
+        VBox top = new VBox(metrics);
         frame.setTop(top);
         top.heightProperty()
                 .subscribe(height ->
@@ -173,12 +173,14 @@ final class Panels {
                         stage.requestFocus();
                     }
                 });
+        // It also opens over the editor and over an exercise.
+        glossary.setViewOrder(-1);
         regions.layouts().getChildren().add(glossary);
         Node left = fold(Side.LEFT).panel();
         focusOrder =
                 () ->
                         List.of(
-                                topBar,
+                                regions.bars(),
                                 left,
                                 stage,
                                 right(),
@@ -224,11 +226,21 @@ final class Panels {
         return Objects.requireNonNullElse(records.shownProperty().getValue(), inspector);
     }
 
+    boolean showsRecord() {
+        return records.shownProperty().getValue() != null && areShown();
+    }
+
+    /// Whether a text field has the focus.
+    boolean isTyping() {
+        return stage.getScene() != null
+                && stage.getScene().getFocusOwner() instanceof TextInputControl;
+    }
+
     /// Closes the record panel.
     ///
     /// @return whether a record or the search was shown
     boolean closeRecord() {
-        boolean wasShown = records.shownProperty().getValue() != null && areShown();
+        boolean wasShown = showsRecord();
         records.hide();
         return wasShown;
     }
@@ -291,13 +303,22 @@ final class Panels {
         FocusOrder.go(stage.getScene(), focusOrder.get(), step);
     }
 
-    /// Hides or shows a panel. Free play has no left panel.
+    /// Free play has no left panel.
+    boolean has(Side side) {
+        return side != Side.LEFT || hasLesson.get();
+    }
+
+    boolean isOpen(Side side) {
+        return has(side) && fold(side).openProperty().get();
+    }
+
+    /// Hides or shows a panel.
     void toggle(Side side) {
         if (side == Side.RIGHT && closeRecord()) {
             return;
         }
         CollapsiblePane fold = fold(side);
-        if (side != Side.LEFT || hasLesson.get()) {
+        if (has(side)) {
             fold.openProperty().set(!fold.openProperty().get());
         }
     }

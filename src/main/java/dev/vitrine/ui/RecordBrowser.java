@@ -48,7 +48,7 @@ final class RecordBrowser implements RecordActions, RecordPanel.Listener {
     private final Commands commands;
     private final Notifications notifications;
     private final ViewTabs tabs;
-    private final TopBar bar;
+    private final RunTools bar;
     private final AddPopovers popovers;
     private final ObjectProperty<@Nullable Region> shown = new SimpleObjectProperty<>();
 
@@ -72,7 +72,7 @@ final class RecordBrowser implements RecordActions, RecordPanel.Listener {
             Commands commands,
             Notifications notifications,
             ViewTabs tabs,
-            TopBar bar,
+            RunTools bar,
             AddPopovers popovers) {
         this.view = view;
         this.current = current;
@@ -233,7 +233,7 @@ final class RecordBrowser implements RecordActions, RecordPanel.Listener {
 
     @Override
     public void send(String topic, int partition) {
-        send(topic, partition, bar.recordButton());
+        send(topic, partition, bar.addButton());
     }
 
     /// @param button the form opens beside it

@@ -21,7 +21,7 @@ record RunFollower(
         Sessions sessions,
         RunIncidents incidents,
         BusyNotice busy,
-        TopBar topBar,
+        RunTools tools,
         TimeBar timeBar,
         NewsActions news,
         ViewTabs tabs,
@@ -71,7 +71,7 @@ record RunFollower(
         sessions.observe();
         if (view.isShown()) {
             timeBar.show(view.time(incidents.marks(), incidents.news()));
-            topBar.showScore(view.score());
+            tools.showScore(view.score());
             news.show();
         }
     }

@@ -3,6 +3,9 @@ package dev.vitrine.ui;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.ui.command.Choice;
+import dev.vitrine.ui.command.Command;
+import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.run.RunView;
 
@@ -11,17 +14,14 @@ import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableBooleanValue;
-import javafx.scene.control.CheckMenuItem;
-import javafx.scene.control.Menu;
-import javafx.scene.control.MenuItem;
-import javafx.scene.control.RadioMenuItem;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.stream.Stream;
 
-/// The user's choice of the stage's layout (brokers or topics), zoom and details, with its menu
-/// items.
+/// The user's choice of the stage's layout (brokers or topics), zoom and details, with its
+/// commands.
 final class StageChoice {
     private static final String DETAILS = "details";
 
@@ -60,7 +60,7 @@ final class StageChoice {
     }
 
     /// Zooms in, with -1 out, with 0 to fit the window.
-    void zoom(int step) {
+    private void zoom(int step) {
         view.layout().zoom(step);
         choose(step == 0 ? null : view.layout().chosen());
     }
@@ -71,52 +71,43 @@ final class StageChoice {
         view.stage().redraw();
     }
 
-    List<MenuItem> items() {
-        Menu zoom = new Menu(say("Zoom"));
-        zoom.setId("zoom");
-        zoom.setDisable(showsTopics.get());
-        zoom.getItems()
-                .add(
-                        item(
-                                "zoom-fit",
-                                say("Fit to the window  (0)"),
-                                view.layout().chosen() == null,
-                                () -> choose(null)));
-        for (ZoomLevel level : ZoomLevel.values()) {
-            zoom.getItems()
-                    .add(
-                            item(
-                                    "zoom-" + level.id(),
-                                    level.word() + ": " + level.purpose(),
-                                    view.layout().chosen() == level,
-                                    () -> choose(level)));
-        }
-        CheckMenuItem all = new CheckMenuItem(say("All details"));
-        all.setId("show-details");
-        all.setSelected(details.get());
-        all.setOnAction(_ -> details.set(!details.get()));
-        return hasChoice.get()
-                ? List.of(
-                        item(
-                                "picture-brokers",
-                                say("Brokers"),
-                                !topics.get(),
-                                () -> topics.set(false)),
-                        item(
-                                "picture-topics",
-                                say("Topics and programs"),
-                                topics.get(),
-                                () -> topics.set(true)),
-                        zoom,
-                        all)
-                : List.of(zoom, all);
+    void bind(CommandSet commands) {
+        commands.on(Command.PICTURE).lists(this::pictures).when(hasChoice::get);
+        commands.on(Command.FIT)
+                .runs(() -> zoom(0))
+                .when(() -> !showsTopics.get())
+                .ticked(() -> view.layout().chosen() == null);
+        commands.on(Command.LEVEL)
+                .lists(() -> Stream.of(ZoomLevel.values()).map(this::level).toList())
+                .when(() -> !showsTopics.get());
+        commands.on(Command.ZOOM_IN).runs(() -> zoom(1)).when(() -> canZoom(1));
+        commands.on(Command.ZOOM_OUT).runs(() -> zoom(-1)).when(() -> canZoom(-1));
+        commands.on(Command.DETAILS).runs(() -> details.set(!details.get())).ticked(details::get);
     }
 
-    private static MenuItem item(String id, String text, boolean isChosen, Runnable choose) {
-        RadioMenuItem item = new RadioMenuItem(text);
-        item.setId(id);
-        item.setSelected(isChosen);
-        item.setOnAction(_ -> choose.run());
-        return item;
+    private boolean canZoom(int step) {
+        return !showsTopics.get() && view.layout().canZoom(step);
+    }
+
+    private List<Choice> pictures() {
+        return List.of(
+                Choice.value(
+                        "picture-brokers",
+                        say("Brokers"),
+                        !showsTopics.get(),
+                        () -> topics.set(false)),
+                Choice.value(
+                        "picture-topics",
+                        say("Topics and programs"),
+                        showsTopics.get(),
+                        () -> topics.set(true)));
+    }
+
+    private Choice level(ZoomLevel level) {
+        return Choice.value(
+                "zoom-" + level.id(),
+                level.word() + ": " + level.purpose(),
+                view.layout().chosen() == level,
+                () -> choose(level));
     }
 }

@@ -6,6 +6,8 @@ import dev.vitrine.picture.logs.RecordLink;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.ui.action.StageMenu;
+import dev.vitrine.ui.command.Command;
+import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.draw.DrawingView;
 
 import javafx.geometry.Point2D;
@@ -15,7 +17,11 @@ import javafx.scene.control.MenuItem;
 
 /// Handles a click on the stage: opens a form, a record, a list of clients, or the inspector.
 record StageClicks(
-        DrawingView stage, TopBar bar, Panels panels, RecordBrowser records, StageMenu offers) {
+        DrawingView stage,
+        CommandSet commands,
+        Panels panels,
+        RecordBrowser records,
+        StageMenu offers) {
     /// The maximum number of clients in the menu.
     private static final int LISTED_MAX = 30;
 
@@ -23,8 +29,8 @@ record StageClicks(
     boolean press(DrawnElement element) {
         if (element.value() instanceof StageButton button) {
             switch (button) {
-                case StageButton.AddProducer _ -> bar.askForProducer();
-                case StageButton.AddConsumer _ -> bar.askForConsumer();
+                case StageButton.AddProducer _ -> commands.run(Command.ADD_PRODUCER);
+                case StageButton.AddConsumer _ -> commands.run(Command.ADD_CONSUMER);
                 case StageButton.Offer(Subject thing, String id) -> offers.run(thing, id);
                 case StageButton.More more -> list(element.id(), more);
             }

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 /// clock stays at zero. On the JavaFX thread.
 public final class StillPanels {
     private final RunView view;
-    private final TopBar bar;
+    private final RunTools bar;
     private final LessonFocus focus;
 
     /// Null for one cluster.
     private @Nullable SidesLayout sides;
 
-    StillPanels(RunView view, TopBar bar, NewsActions news, LessonFocus focus) {
+    StillPanels(RunView view, RunTools bar, NewsActions news, LessonFocus focus) {
         this.view = view;
         this.bar = bar;
         this.focus = focus;

@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.RecordHighlight;
+import dev.vitrine.ui.command.Choice;
 import dev.vitrine.ui.console.ConsolePane;
 import dev.vitrine.ui.export.TextExport;
 import dev.vitrine.ui.model.WindowModel;
@@ -132,6 +133,16 @@ final class ViewTabs {
         List<String> ids = drawer.ids();
         int at = ids.indexOf(drawer.shownProperty().get());
         open(ids.get(Math.floorMod(at + step, ids.size())));
+    }
+
+    /// The tabs as the values of a menu.
+    List<Choice> choices() {
+        String shown = fold.openProperty().get() ? drawer.shownProperty().get() : "";
+        return drawer.ids().stream()
+                .map(id ->
+                        Choice.value(
+                                "tab-" + id, drawer.titleOf(id), id.equals(shown), () -> open(id)))
+                .toList();
     }
 
     LogsView logs() {

@@ -12,8 +12,13 @@ import dev.vitrine.ui.action.InspectorActions;
 import dev.vitrine.ui.action.OfferActions;
 import dev.vitrine.ui.action.StageDrag;
 import dev.vitrine.ui.action.StageMenu;
-import dev.vitrine.ui.action.TimeActions;
 import dev.vitrine.ui.catalogue.CoursePage;
+import dev.vitrine.ui.catalogue.LessonAccess;
+import dev.vitrine.ui.command.Command;
+import dev.vitrine.ui.command.CommandSet;
+import dev.vitrine.ui.command.Keys;
+import dev.vitrine.ui.command.MenuItems;
+import dev.vitrine.ui.command.Scope;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
@@ -64,6 +69,7 @@ import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.panel.BusyNotice;
 import dev.vitrine.ui.panel.FaultForms;
 import dev.vitrine.ui.panel.InspectorPanel;
+import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunFiles;
@@ -74,12 +80,13 @@ import dev.vitrine.ui.view.logs.StageRecords;
 
 import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
+import javafx.beans.binding.Bindings;
 import javafx.scene.Scene;
+import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -94,7 +101,9 @@ public final class VitrineWindow implements AutoCloseable {
     private final BusyNotice busy = new BusyNotice();
     private final LessonModel lesson = new LessonModel();
     final RunView view = new RunView(commands);
-    final TopBar bar = new TopBar();
+    final CommandSet commandSet = new CommandSet(this::scope);
+    private final Toolbar toolbar = new Toolbar(commandSet);
+    final RunTools bar = new RunTools(commandSet);
     final Notifications notifications = new Notifications(view.scaledStage());
     final CurrentSession current = new CurrentSession(commands, notifications, view.travel());
     private final FaultActions faults = new FaultActions(current);
@@ -119,7 +128,6 @@ public final class VitrineWindow implements AutoCloseable {
     final Overlays overlays;
     private final RunFiles runFiles;
     private final MyClusters clusters;
-    private final TimeActions time;
     private final TimeBar timeBar;
     private final Films films;
     private final StageMenu stageMenu;
@@ -141,6 +149,8 @@ public final class VitrineWindow implements AutoCloseable {
     private final Sharing sharing;
     private final UnsavedNotice unsaved;
     private final UnsavedWork work;
+    private final WindowScope scope;
+    final FileOpener opener;
 
     /// The glossary over the panels. The lesson view has its own.
     final GlossaryPanel glossary;
@@ -182,20 +192,11 @@ public final class VitrineWindow implements AutoCloseable {
         overlays = new Overlays(freePlay::restart, popovers);
         unsaved = new UnsavedNotice(regions.root(), overlays, files, commands, notifications);
         sessions.setDiscardQuestion(overlays::askToDiscard);
-        runFiles =
-                new RunFiles(
-                        travel,
-                        files,
-                        commands,
-                        notifications,
-                        modes::askBeforeEnd,
-                        freePlay::show);
+        runFiles = new RunFiles(travel, files, commands, notifications, freePlay::show);
         forks = new Forks(sessions, travel, current, notifications);
-        time = new TimeActions(current, travel, notifications, runFiles, forks::fork);
-        timeBar = new TimeBar(time);
+        timeBar = new TimeBar(commandSet, travel::goTo);
         films = new Films(timeBar, travel, files, commands, notifications, model, view.layout());
         FaultForms forms = new FaultForms(popovers, model, faults::apply, faults::end);
-        bar.onAddFault(forms::links);
         OfferActions offers =
                 new OfferActions(
                         model,
@@ -229,22 +230,11 @@ public final class VitrineWindow implements AutoCloseable {
         bar.onPort(kafkaPort ->
                 freePlay.start(StartingPoint.EMPTY, () -> choice.useKafkaPort(kafkaPort)));
         clusters = new MyClusters(choice, freePlay, current, files, commands, notifications);
-        new ClusterMenu(clusters, overlays, lessons, list, freePlay)
-                .fill(
-                        bar,
-                        timeBar.runItems(),
-                        current,
-                        new Watching(freePlay, popovers, files, commands)::ask);
         news = new NewsActions(view, lessons, list, tabs, offers, clusters);
         challenges = new Challenges(sessions, lesson, current, notifications, runFiles);
         comparisons = new Comparisons(lesson, overlays, exports, appearance);
         UserLessons own =
                 new UserLessons(list, travel, files, overlays::askToSave, commands, notifications);
-        timeBar.onSaveActions(() -> {
-            // The inspector would cover the messages.
-            model.selectionProperty().set(null);
-            own.saveActions();
-        });
         StageRecordings stages =
                 new StageRecordings(
                         translated.withoutCourse().folder(), commands, notifications::error);
@@ -261,9 +251,6 @@ public final class VitrineWindow implements AutoCloseable {
                         tabs,
                         exports,
                         this::layout,
-                        this::showCourse,
-                        this::present,
-                        this::edit,
                         headline -> overlays.showWhy(headline, model.snapshot()));
         layout =
                 new LessonLayout(
@@ -287,9 +274,11 @@ public final class VitrineWindow implements AutoCloseable {
                         regions, bar, layout, course, lessons, list, modes, sessions, choice,
                         travel);
         fullPage = new FullPage(parts, notifications);
-        exercises = new ExerciseSwitch(parts, preferences, files, commands, fullPage, progress);
+        exercises =
+                new ExerciseSwitch(
+                        parts, preferences, files, commands, fullPage, progress, commandSet);
         sharing = new Sharing(files, commands, notifications);
-        editor = new EditorSwitch(parts, fullPage, own, sharing, notifications, unsaved);
+        editor = new EditorSwitch(parts, fullPage, own, commandSet, notifications, unsaved);
         own.setOnSaved(editor::openNew);
         modes.setParts(
                 new ModeParts(
@@ -314,7 +303,8 @@ public final class VitrineWindow implements AutoCloseable {
                         lesson,
                         scene,
                         new LectureRoom(
-                                lesson, lessons, layout, overlays, appearance, notifications));
+                                lesson, lessons, layout, overlays, appearance, notifications),
+                        commandSet);
         autoPlay =
                 new AutoPlay(
                         lesson,
@@ -348,7 +338,7 @@ public final class VitrineWindow implements AutoCloseable {
                         inspector,
                         records,
                         tabs);
-        panels.arrange(regions, bar.row(), notifications, news, films.bar(), timeBar, glossary);
+        panels.arrange(regions, notifications, news, films.bar(), timeBar, glossary);
         regions.layouts().getChildren().addAll(layout.view(), busy);
         regions.root().getChildren().add(overlays.node());
         regions.root().getChildren().add(lecture.cover());
@@ -368,8 +358,24 @@ public final class VitrineWindow implements AutoCloseable {
                         layout,
                         unsaved);
         connectParts();
-        connectTopBar();
-        connectMenusAndKeys();
+        connectRunTools();
+        scope = new WindowScope(lesson, layout, course, fullPage, modes);
+        opener =
+                new FileOpener(
+                        files,
+                        commands,
+                        preferences,
+                        lessons,
+                        list,
+                        course,
+                        freePlay,
+                        clusters,
+                        runFiles,
+                        notifications);
+        bindCommandsOfFiles(own);
+        bindCommandsOfCluster(forms);
+        bindCommandsOfView();
+        connectBars();
     }
 
     private GlossaryPanel glossary(StageRecordings stages) {
@@ -384,21 +390,11 @@ public final class VitrineWindow implements AutoCloseable {
                         lesson,
                         list.catalogueProperty(),
                         list.chosenProperty(),
+                        LessonAccess.of(lessons, list, progress, cardPictures, own, editor::open),
                         glossary(stages),
-                        new CourseActions(
-                                lessons,
-                                list,
-                                progress,
-                                freePlay,
-                                own,
-                                cardPictures,
-                                course,
-                                editor),
+                        () -> AnswerSaving.ofCourse(actions),
                         notifications::cover);
         appearance.onChange(style -> page.applyTheme(style.theme(), style.factor()));
-        page.offerHandIn(() -> AnswerSaving.ofCourse(actions));
-        viewMenu().fill(page.look(), page.glossary());
-        new LanguageMenu(lesson, lessons, list, layout).fill(page.language());
         return page;
     }
 
@@ -423,13 +419,13 @@ public final class VitrineWindow implements AutoCloseable {
         tabs.console().setOnPoint(light::show);
         lesson.references().pointedProperty().subscribe(light::show);
 
-        StageClicks clicks = new StageClicks(view.stage(), bar, panels, records, stageMenu);
+        StageClicks clicks = new StageClicks(view.stage(), commandSet, panels, records, stageMenu);
         view.layout().setOnPress(clicks::press);
         layout.shareHuesWith(view.layout());
         stageMenu.alsoOn(layout.stage(), () -> layout.isShown() && lesson.puzzle().isSolving());
         view.flow().setOnPress(clicks::press);
         FreePlaySides sides = new FreePlaySides(forks, view, modes, popovers);
-        timeBar.onSides(() -> sides.choose(bar.clusterMenu()));
+        timeCommands().bindRuns(forks, sides, toolbar.anchor());
         panels.sides().onChange(sides::choose);
         panels.sides().onOneCluster(sides::keepLeft);
         tabs.logs().setActions(records);
@@ -455,48 +451,19 @@ public final class VitrineWindow implements AutoCloseable {
         lesson.languageProperty().addListener((of, before, now) -> renewTexts());
     }
 
-    private void connectTopBar() {
+    private void connectRunTools() {
         view.model().headlineProperty().subscribe(bar::show);
         bar.onTrouble(trouble -> incidents.goTo(trouble.fromMs(), trouble.about()));
         panels.zoom().detailsProperty().subscribe(bar::showDetails);
-        bar.onUndo(current::undo);
         current.newestActionProperty().subscribe(bar::showUndoAction);
-        bar.onAddBroker(adding::addBroker);
-        bar.onAddTopic(popovers::topic);
-        bar.onAddProducer(popovers::producer);
-        bar.onAddConsumer(popovers::consumer);
-        bar.onAddRecord(records::send);
-
         bar.onViolated(tabs::openChecks);
         bar.onCopied(notifications::info, view.model()::snapshot);
-        bar.onLessons(course::show);
-        lesson.phaseProperty().subscribe(phase -> bar.offerLessons(phase == Phase.IDLE));
-        bar.onBackToLesson(() -> {
-            if (!editor.goBack()) {
-                exercises.goBack();
-            }
-        });
         layout.onOpen(() -> bar.backToLesson(""));
         layout.onExplore(() ->
                 bar.backToLesson(
                         lesson.phaseProperty().get() == Phase.IDLE
                                 ? ""
-                                : "‹ " + say("Back to the lesson")));
-    }
-
-    private ViewMenu viewMenu() {
-        return new ViewMenu(
-                appearance,
-                panels,
-                overlays,
-                lecture,
-                comparisons,
-                () -> sharing.slides(lesson),
-                this::savePicture,
-                this::shownStage,
-                notifications,
-                preferences,
-                view.playback());
+                                : say("Back to the lesson")));
     }
 
     private Optional<DrawingView> shownStage() {
@@ -516,36 +483,83 @@ public final class VitrineWindow implements AutoCloseable {
         if (course.isShown()) {
             return course.page().glossary();
         }
-        return layout.isShown() ? layout.view().glossary() : glossary;
+        return layout.isShown() && !fullPage.isShown() ? layout.view().glossary() : glossary;
     }
 
-    private void connectMenusAndKeys() {
-        new LanguageMenu(lesson, lessons, list, layout).fill(layout.view().language());
-        ViewMenu menu = viewMenu();
-        menu.fill(bar.viewMenu(), glossary);
-        menu.fill(layout.view().look(), layout.view().glossary(), layout.view()::menuItems);
-        KeyActions runKeys =
-                new KeyActions(
-                        view.model(),
+    private void bindCommandsOfFiles(UserLessons own) {
+        FileCommands ofFiles =
+                new FileCommands(
+                        commandSet,
+                        opener,
+                        own,
+                        clusters,
+                        runFiles,
+                        films.bar(),
+                        sharing,
+                        editor,
+                        lesson,
+                        view,
                         current,
-                        stageMenu,
-                        news,
-                        time,
-                        view.travel(),
-                        incidents,
                         notifications);
-        WindowKeyActions windowKeys =
-                new WindowKeyActions(
-                        appearance,
-                        bar,
-                        panels,
-                        tabs,
-                        overlays,
-                        this::shownGlossary,
-                        this::savePicture);
-        LessonKeyActions lessonKeys =
-                new LessonKeyActions(lesson, lessons, layout, sidebar, course, fullPage, lecture);
-        new Keys(scene, runKeys, windowKeys, lessonKeys).install();
+        ofFiles.bind(this::savePicture, this::quit);
+        ofFiles.bindCopying(
+                () -> layout.isShown() ? layout.view().sentence() : news.bar().sentence(),
+                this::shownStage,
+                bar);
+        opener.acceptDrops(scene, () -> commandSet.isPossible(Command.OPEN));
+    }
+
+    private TimeCommands timeCommands() {
+        return new TimeCommands(commandSet, view, current, layout, notifications);
+    }
+
+    private void bindCommandsOfCluster(FaultForms forms) {
+        ClusterCommands ofCluster =
+                new ClusterCommands(
+                        commandSet, view.model(), current, stageMenu, overlays, notifications);
+        Watching watching = new Watching(freePlay, popovers, files, commands);
+        ofCluster.bindClusters(freePlay, clusters, watching, toolbar.anchor());
+        ofCluster.bindAdding(adding, popovers, records, forms, bar.addButton());
+        ofCluster.bindSelection(tabs);
+        timeCommands().bindClock(preferences);
+        timeCommands().bindMoments(incidents, news);
+        LessonCommands ofLesson =
+                new LessonCommands(
+                        commandSet, lesson, lessons, list, layout, course, exercises, editor);
+        ofLesson.bindPlaces(freePlay, bar, opener);
+        ofLesson.bindSteps(sidebar);
+        ofLesson.bindAuthoring(comparisons, current);
+    }
+
+    private void bindCommandsOfView() {
+        ViewCommands ofView = new ViewCommands(commandSet, panels, appearance, overlays);
+        ofView.bindPanels(tabs);
+        ofView.bindAppearance();
+        ofView.bindLanguage(
+                list,
+                () -> {
+                    // The texts of a lesson are translated when it starts.
+                    if (lesson.welcomeProperty().get() != null && layout.isShown()) {
+                        lessons.goTo(1, 1);
+                    }
+                });
+        ofView.bindHelp(this::shownGlossary);
+        ofView.bindDismissing(this::shownGlossary, course, view.model());
+    }
+
+    private void connectBars() {
+        VBox bars = regions.bars();
+        bars.getChildren().addAll(MenuItems.bar(commandSet), toolbar);
+        lesson.lectureProperty().subscribe(isLecture -> PanelParts.show(bars, !isLecture));
+        layout.view()
+                .barsHeightProperty()
+                .bind(
+                        Bindings.when(bars.visibleProperty())
+                                .then(bars.heightProperty())
+                                .otherwise(0));
+        scope.fill(toolbar, commandSet, bar);
+        scene.addPreLayoutPulseListener(commandSet::refresh);
+        Keys.install(scene, commandSet, overlays::isFormOpen);
         DoubleClicks.install(scene);
         MenuClicks.install(scene);
     }
@@ -566,20 +580,12 @@ public final class VitrineWindow implements AutoCloseable {
         notifications.error(sentence);
     }
 
+    private Scope scope() {
+        return scope.now();
+    }
+
     private void showSettings() {
         panels.showSettings();
-    }
-
-    private void showCourse() {
-        course.show();
-    }
-
-    private void edit(Path file) {
-        editor.open(file);
-    }
-
-    private void present() {
-        lecture.start();
     }
 
     public Scene scene() {
@@ -590,6 +596,14 @@ public final class VitrineWindow implements AutoCloseable {
     public void showAsOnProjector() {
         lesson.setLecture(true);
         appearance.setLecture(true);
+    }
+
+    /// A still picture has no cluster, but shows these buttons as they are while one runs.
+    public void showButtonsAsInARun() {
+        for (Command each :
+                List.of(Command.PAUSE, Command.SPEED, Command.START_OVER, Command.SKIP)) {
+            commandSet.on(each).when(() -> true);
+        }
     }
 
     /// Prepares the layout with all panels for still pictures.
@@ -634,6 +648,10 @@ public final class VitrineWindow implements AutoCloseable {
                             startDrawing(on);
                             follower.onTick();
                         });
+    }
+
+    private void quit() {
+        askToClose(scene.getWindow()::hide);
     }
 
     /// Asks before closing would lose unsaved work, or a cluster that Vitrine never stores.

@@ -5,11 +5,14 @@ import dev.vitrine.ui.theme.Fxml;
 import javafx.fxml.FXML;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 
 /// The window's containers for all other parts, as `window.fxml` lays them out.
 @SuppressWarnings("NullAway.Init")
 final class WindowRegions {
     @FXML private StackPane root;
+    @FXML private VBox bars;
+    @FXML private StackPane pages;
     @FXML private StackPane layouts;
     @FXML private BorderPane frame;
     @FXML private StackPane stagePlace;
@@ -18,9 +21,19 @@ final class WindowRegions {
         Fxml.load("window.fxml", this);
     }
 
-    /// The root. Pages and forms that cover the window are added to it.
+    /// The root. Sheets and forms that cover the window are added to it.
     StackPane root() {
         return root;
+    }
+
+    /// The place of the menu bar and the toolbar.
+    VBox bars() {
+        return bars;
+    }
+
+    /// The room below the bars. It has the layouts, and the list of lessons in front of them.
+    StackPane pages() {
+        return pages;
     }
 
     /// The container of the lesson view and the layout with all panels.

@@ -5,17 +5,17 @@
 ///
 /// 1. [WindowLauncher] and [VitrineApp] start the window.
 /// 2. [VitrineWindow] creates all parts and connects them.
-/// 3. [Panels], [TopBar], [ViewTabs] and [Overlays] arrange the controls. [RunFollower] updates
+/// 3. [Panels], [Toolbar], [ViewTabs] and [Overlays] arrange the controls. [RunFollower] updates
 ///    them.
-/// 4. [Keys] reads the keys. [KeyActions], [WindowKeyActions] and [LessonKeyActions] run their
-///    commands.
+/// 4. `ui.command` declares the commands. [FileCommands], [ClusterCommands], [TimeCommands],
+///    [LessonCommands] and [ViewCommands] give them their effects.
 /// 5. `ui.run` has the run that is shown, `ui.action` acts on it, and `ui.course` plays lessons.
 ///
 /// No package uses a package that stands higher in this list:
 ///
 /// - `still`: pictures and animations of a lesson without a display
-/// - `ui` itself: `VitrineWindow`, which creates the parts and connects them; the top bar and the
-///   keys
+/// - `ui` itself: `VitrineWindow`, which creates the parts and connects them; the toolbar and the
+///   effects of the commands
 /// - `edit`: the editor for lessons
 /// - `slide`: the stage of single steps, for the editor and for slides
 /// - `course`: playing lessons, the user's progress, starting and forking runs
@@ -35,5 +35,6 @@
 /// - `view`, `film`: the views below the stage, a package each; a part of a run as pictures
 /// - `lecture`: presenting to a class
 /// - `model`, `handout`: the view models of the panels; a lesson as a page to print
+/// - `command`: the declared commands, their keys and their menus
 /// - `draw`, `theme`: the painters of shapes; themes and fonts
 package dev.vitrine.ui;

@@ -39,7 +39,7 @@ final class FinishALessonTest {
             window.awaitText("#ending", "You predicted 1 of 1.");
             window.compareScreenshot("lesson-finished");
 
-            robot.clickOn(window.control("#to-lessons"));
+            robot.clickOn(window.control("#all-lessons"));
             window.awaitText("#lesson-lesson-1", "done");
             assertThat(window.handIn().finished()).containsExactly("lesson-1");
             assertThat(window.handIn().answers())

@@ -9,7 +9,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.Session;
 
-import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
@@ -65,16 +65,17 @@ final class AnotherClusterJourneyTest {
     @Test
     void halfSpeedEndsWithItsCluster() {
         startFirstLesson();
+        Await.until("a speed", () -> Menus.find(open.window().scene(), "time-pace-2").isPresent());
         BooleanSupplier isChecked =
                 () ->
-                        ((CheckMenuItem) Menus.item(open.window().scene(), "half-speed"))
+                        ((RadioMenuItem) Menus.item(open.window().scene(), "time-pace-2"))
                                 .isSelected();
-        open.click("#half-speed");
+        open.click("#time-pace-2");
         Session slow = open.session();
         Await.until("half speed", () -> slow.cluster().clock().slowdown() == 2);
         assertThat(Fx.on(isChecked::getAsBoolean)).isTrue();
 
-        open.click("#to-lessons");
+        open.click("#all-lessons");
         open.startFromCourse("kill-the-leader");
         Await.until(
                 "the next cluster",

@@ -288,8 +288,8 @@ final class AutoAndStudentTest {
         open("lesson-1", NEVER);
         AutoPlay.Programme loop = new AutoPlay.Programme(List.of(file("lesson-1")), true);
         run(() -> open.window().autoPlay().start(loop));
-        open.click("#to-lessons");
-        open.click("#course-explore");
+        open.click("#all-lessons");
+        open.click("#explore");
         awaitAuto(State.PAUSED);
         Await.until(
                 "the countdown", () -> model.auto().statusProperty().get().contains("resumes in"));

@@ -97,7 +97,7 @@ final class ChallengeJourneyTest {
                                     exercise, LESSONS.read(exercise), new ProgressEvent.Tested(1)));
             return true;
         });
-        open.click("#to-lessons");
+        open.click("#all-lessons");
         open.click("#hand-in");
         open.click("#course #other-student");
         assertThat(text(open, "#course #saved-answers")).contains("is not saved");

@@ -232,10 +232,10 @@ final class EditorJourneyTest {
         assertThat(file).hasContent(theirs);
         open.click("#edit-step-1");
         reads("#edit-trouble", "ten orders are stored");
-        open.click("#edit-undo");
+        open.click("#undo");
         reads("#edit-verdict", "Plays");
         assertThat(saved().allSteps().get(1).narration()).isEqualTo("Mine.");
-        open.click("#edit-redo");
+        open.click("#redo");
         reads("#edit-trouble", "ten orders are stored");
         var _ = saved();
         assertThat(file).hasContent(theirs);

@@ -41,7 +41,7 @@ final class ExerciseJourneyTest {
             readTheTask(open);
             failTheTests(open);
 
-            open.click("#exercise-explore");
+            open.click("#explore");
             Await.until("the test on the brokers", () -> open.hasElement("replica-orders-0@2"));
             open.click("#backToLesson");
 
@@ -55,9 +55,8 @@ final class ExerciseJourneyTest {
     }
 
     private void readTheTask(OpenWindow open) {
-        open.click("#exercise-hint");
-        Await.until(
-                "one hint", () -> ((Pane) open.node("#exercise-hints")).getChildren().size() == 1);
+        open.click("#hint");
+        Await.until("one hint", () -> ((Pane) open.node("#hints")).getChildren().size() == 1);
         open.means(folder);
         open.click("#save-starters");
         Await.until("the starter files", () -> text(open, "#saved-starters").startsWith("Saved"));

@@ -46,8 +46,8 @@ final class ExploreJourneyTest {
     void byMouse() {
         try (OpenWindow open = open()) {
             DrawingView stage = open.window().stage();
-            open.click("#to-lessons");
-            open.click("#course-explore");
+            open.click("#all-lessons");
+            open.click("#explore");
             awaitKitchen(open);
 
             open.click(stage, "kill-2");
@@ -185,8 +185,8 @@ final class ExploreJourneyTest {
     void aCrashedConsumerStartsAgainFromItsCard() {
         try (OpenWindow open = open()) {
             DrawingView stage = open.window().stage();
-            open.click("#to-lessons");
-            open.click("#course-explore");
+            open.click("#all-lessons");
+            open.click("#explore");
             awaitKitchen(open);
             open.click("#time-pause");
 
@@ -246,15 +246,7 @@ final class ExploreJourneyTest {
 
     private static void addByKeys(OpenWindow open, int item) {
         open.robot.type(KeyCode.ESCAPE);
-        for (int i = 0;
-                i < 8
-                        && !Fx.on(() ->
-                                open.window()
-                                        .bar()
-                                        .row()
-                                        .getChildren()
-                                        .contains(open.window().scene().getFocusOwner()));
-                i++) {
+        for (int i = 0; i < 8 && !Fx.on(() -> open.node("#toolbar").isFocusWithin()); i++) {
             open.robot.type(KeyCode.F6);
         }
         tabTo(open, "add");

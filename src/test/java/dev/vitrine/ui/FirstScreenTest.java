@@ -17,17 +17,13 @@ final class FirstScreenTest {
             WindowParts window =
                     CannedWindow.of(1_440, 900, 100, false, WindowPreferences.Look.LIGHT);
             Labeled start = (Labeled) window.scene().lookup("#main-button");
-            Labeled all = (Labeled) window.scene().lookup("#to-lessons");
 
             window.lesson().welcomeProperty().set(new Welcome(true, "", 0, 0));
             assertThat(start.isVisible()).isFalse();
-            assertThat(all.isVisible()).isFalse();
 
             window.lesson().welcomeProperty().set(new Welcome(true, "The first record", 4, 23));
             assertThat(start.isVisible()).isTrue();
             assertThat(start.getText()).isEqualTo("Start “The first record”");
-            assertThat(all.getText()).isEqualTo("All 23 lessons");
-            assertThat(all.isVisible()).isTrue();
             window.close();
             return true;
         });

@@ -29,7 +29,7 @@ final class FirstTaskJourneyTest {
     void goalStandsBesideFreePlayAndItsSentenceOpensTheGlossary() {
         try (OpenWindow open =
                 OpenWindow.with(StartOptions.ofWelcome().onPort(0), PuzzleStudent.SHIPPED)) {
-            open.click("#to-lessons");
+            open.click("#all-lessons");
             open.click("#lesson-first-task");
             LessonModel lesson = open.window().lesson();
             Await.until(
@@ -48,7 +48,7 @@ final class FirstTaskJourneyTest {
         try (OpenWindow open =
                 OpenWindow.with(
                         StartOptions.ofWelcome().onPort(0), QuickCourse.in(folder, "task"))) {
-            open.click("#to-lessons");
+            open.click("#all-lessons");
             open.click("#lesson-task");
             LessonModel lesson = open.window().lesson();
             Await.until("the goal", () -> lesson.promptProperty().get() == Prompt.TURN);
@@ -96,7 +96,7 @@ final class FirstTaskJourneyTest {
         try (OpenWindow open =
                 OpenWindow.with(
                         StartOptions.ofWelcome().onPort(0), preferences, QuickCourse.in(folder))) {
-            open.click("#to-lessons");
+            open.click("#all-lessons");
 
             open.startFromCourse("puzzle-1");
 

@@ -40,7 +40,7 @@ final class Fitting {
         return faults;
     }
 
-    private static void cutTexts(Node node, List<String> faults) {
+    static void cutTexts(Node node, List<String> faults) {
         if (!node.isVisible()) {
             return;
         }
@@ -68,7 +68,7 @@ final class Fitting {
         return labeled.getText();
     }
 
-    private static String nameOf(Node node) {
+    static String nameOf(Node node) {
         return node.getId() == null ? node.getClass().getSimpleName() : node.getId();
     }
 }

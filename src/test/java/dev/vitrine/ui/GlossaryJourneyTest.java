@@ -159,7 +159,7 @@ final class GlossaryJourneyTest {
                     "the list", () -> open.window().lessonList().catalogueProperty().get() != null);
 
             open.click("#all-lessons");
-            open.click("#open-words");
+            open.click("#show-words");
             GlossaryPanel glossary = open.window().glossary();
             Await.until("the glossary", glossary::isVisible);
 

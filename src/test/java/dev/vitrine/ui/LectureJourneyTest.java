@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 
 /// A speaker teaches a class with the keys of a clicker, on one screen and on two.
@@ -171,7 +170,7 @@ final class LectureJourneyTest {
         Await.until("notes", () -> speakerReads("#speaker-notes").startsWith("Ask who has kept"));
         assertThat(Fx.on(() -> speakerReads("#speaker-next"))).startsWith("The shop is a producer");
         assertThat(Fx.on(() -> speaker().orElseThrow().getX())).isEqualTo(LAPTOP.getMinX());
-        assertThat(Fx.on(() -> open.window().scene().lookup("#to-lessons"))).isNull();
+        assertThat(Fx.on(() -> Menus.isShown(open.node("#all-lessons")))).isFalse();
     }
 
     private void goesOnToTheQuestion() {
@@ -286,7 +285,7 @@ final class LectureJourneyTest {
         open.robot.type(KeyCode.ESCAPE);
         Await.until("the window", () -> !window().isFullScreen() && speaker().isEmpty());
         Fx.on(() -> {
-            assertThat(Objects.requireNonNull(open.node("#to-lessons")).isVisible()).isTrue();
+            assertThat(Menus.isShown(open.node("#all-lessons"))).isTrue();
             assertThat(lesson.explanationProperty().get()).isEqualTo(sentence);
             return true;
         });

@@ -142,13 +142,16 @@ final class LessonFitsTest {
                     CannedWindow.settle(window);
                     return window
                             .scene()
-                            .lookup("#lesson-view")
-                            .lookupAll(".v-lesson-header > .button")
+                            .lookup("#toolbar")
+                            .lookupAll(".button, .toggle-button, .menu-button")
                             .stream()
-                            .filter(Node::isVisible)
+                            .filter(each ->
+                                    Menus.isShown(each) && !each.getStyleClass().contains("v-step"))
                             .toList();
                 });
-        assertThat(buttons).extracting(Node::getId).containsExactly("to-lessons", "explore");
+        assertThat(buttons)
+                .extracting(Node::getId)
+                .containsExactlyInAnyOrder("all-lessons", "explore", "show-words");
         assertThat(buttons)
                 .allSatisfy(button ->
                         assertThat(button.localToScene(button.getBoundsInLocal()).getMaxX())

@@ -138,7 +138,7 @@ final class LessonVisitJourneyTest {
         assertThat(Fx.on(() -> lesson.promptProperty().get())).isEqualTo(Prompt.SHOW);
 
         Session session = open.session();
-        open.click("#to-lessons");
+        open.click("#all-lessons");
         open.startFromCourse("own");
         assertThat(open.session()).isSameAs(session);
 

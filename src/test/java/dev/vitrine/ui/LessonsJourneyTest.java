@@ -109,13 +109,11 @@ final class LessonsJourneyTest {
             Path copy = folder.resolve("copy.json");
             open.means(copy);
             open.agreeToDiscard();
-            open.click("#edit-lessons");
+            open.click("#all-lessons");
             open.click("#more-first-record");
             open.click("#copy-lesson");
-            open.click("#edit-lessons");
-            Await.until(
-                    "the copy is listed",
-                    () -> open.window().scene().lookup("#lesson-copy") != null);
+            open.click("#all-lessons");
+            Await.until("the copy is listed", () -> open.enabled("#lesson-copy").isPresent());
             assertThat(LessonReader.read(copy).chapters())
                     .isEqualTo(LessonReader.read(SHIPPED).chapters());
             Await.until(

@@ -75,8 +75,8 @@ final class ManualPictures {
         try (OpenWindow open =
                 OpenWindow.of(() -> new WindowParts(new VitrineWindow(start, none, lessons)))) {
             WindowParts window = open.window();
-            open.click("#to-lessons");
-            open.click("#course-explore");
+            open.click("#all-lessons");
+            open.click("#explore");
             Await.until("the orders", () -> open.hasElement("replica-orders-2@3"));
             letRun(window, FILLING_MS);
             // A travelling record could cover a flag.

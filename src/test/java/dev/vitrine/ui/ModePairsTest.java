@@ -184,7 +184,7 @@ final class ModePairsTest {
                 open.click("#more-" + kind.id(number));
                 open.click("#edit-lesson");
             }
-            case FREE_PLAY -> open.click("#course-explore");
+            case FREE_PLAY -> open.click("#explore");
         }
         Await.until(
                 kind + " " + number,

@@ -130,7 +130,7 @@ final class OneMomentJourneyTest {
 
     /// The first three numbers.
     private static List<Long> score(WindowParts window) {
-        Parent score = (Parent) window.bar().row().lookup("#score");
+        Parent score = (Parent) window.scene().lookup("#score");
         return score.getChildrenUnmodifiable().stream()
                 .filter(each -> each.isVisible() && ((Text) each).getText().matches("\\d+"))
                 .map(each -> Long.valueOf(((Text) each).getText()))

@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.ui.catalogue.CourseCards;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
@@ -98,7 +99,7 @@ final class OpenWindow implements AutoCloseable {
     /// Starts a lesson as people do: on the first screen, from the course, with the mouse.
     static OpenWindow withLesson(String id, LessonLibrary lessons) {
         OpenWindow opened = with(StartOptions.ofWelcome().onPort(0), lessons);
-        opened.click("#to-lessons");
+        opened.click("#all-lessons");
         opened.startFromCourse(id);
         Await.until(
                 "the lesson " + id,
@@ -290,9 +291,29 @@ final class OpenWindow implements AutoCloseable {
     /// @return the robot, for typing
     FxRobot click(String query) {
         if (query.startsWith("#")) {
-            Fx.on(() -> Menus.wayTo(window.scene(), query.substring(1)))
-                    .forEach(menu -> click("#" + menu));
+            List<String> way = new ArrayList<>();
+            Await.until(
+                    query,
+                    () ->
+                            enabled(query).isPresent()
+                                    || way.addAll(Menus.wayTo(window.scene(), query.substring(1))));
+            way.forEach(menu -> clickShown("#" + menu));
         }
+        return clickShown(query);
+    }
+
+    /// Clicks through the menu bar to an item, even if a button has the same command.
+    void clickInMenuBar(String id) {
+        Fx.on(() -> Menus.wayInBar(window.scene(), id)).forEach(menu -> clickInMenus(menu));
+        clickInMenus(id);
+    }
+
+    void clickInMenus(String id) {
+        String query = (id.startsWith("menu-") ? "#" : ".context-menu #") + id;
+        clickShown(query);
+    }
+
+    private FxRobot clickShown(String query) {
         click(
                 query,
                 () ->
@@ -361,8 +382,10 @@ final class OpenWindow implements AutoCloseable {
                 .findFirst();
     }
 
-    /// Looks in this window and its open menus. Both layouts have some ids.
+    /// Looks in this window and its open menus. Both layouts have some ids. For the card of a
+    /// lesson, it first scrolls there.
     Optional<Node> enabled(String query) {
+        CourseCards.scrollTo(window.scene(), query);
         return Window.getWindows().stream()
                 .filter(each -> each == stage || each instanceof PopupWindow)
                 .flatMap(each ->
@@ -387,6 +410,8 @@ final class OpenWindow implements AutoCloseable {
                 double shown = scroll.getViewportBounds().getHeight();
                 double hidden = Math.max(1, content.getLayoutBounds().getHeight() - shown);
                 scroll.setVvalue(Math.clamp((y - shown / 2) / hidden, 0, 1));
+                // The course page adds the cards that come into view, which can move the target.
+                scroll.getScene().getRoot().layout();
                 scroll.layout();
             }
         }
@@ -402,6 +427,7 @@ final class OpenWindow implements AutoCloseable {
 
     /// Chooses the item of a menu, without the mouse.
     void choose(String item) {
+        Await.until("the item " + item, () -> Menus.find(window.scene(), item).isPresent());
         Fx.on(() -> {
             ScaledRoot.settle(window.scene());
             Menus.item(window.scene(), item).fire();

@@ -96,7 +96,7 @@ final class OwnCourseJourneyTest {
             assertThat(Fx.on(() -> open.window().progress().firstAnswers())).isEmpty();
 
             open.means(packed("corrected.zip"));
-            open.choose("open-course");
+            open.choose("open");
             Await.until("the new version", () -> listed(open).size() == 8);
             assertThat(Fx.on(() -> open.window().progress().sheet().finished()))
                     .containsExactlyInAnyOrderElementsOf(taken);

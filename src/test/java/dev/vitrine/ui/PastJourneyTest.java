@@ -137,7 +137,7 @@ final class PastJourneyTest {
         open.means(run);
         open.choose("time-save");
         Await.until("it is saved", () -> said().equals("Saved: " + run));
-        open.choose("time-open");
+        open.choose("open");
         open.agreeToDiscard();
         Await.until("it is open", () -> said().equals("Opened: " + run));
         Await.until("its end", () -> end() == 10);

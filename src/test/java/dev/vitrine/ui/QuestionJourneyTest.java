@@ -23,7 +23,7 @@ final class QuestionJourneyTest {
         LessonLibrary shipped = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
         try (OpenWindow open = OpenWindow.with(StartOptions.ofWelcome(), shipped)) {
             var catalogue = open.window().lessonList().catalogueProperty();
-            open.click("#to-lessons");
+            open.click("#all-lessons");
             Await.until("the cards", () -> open.has("#all-questions"));
 
             open.choose("plan-90-minutes");

@@ -17,7 +17,6 @@ import javafx.scene.control.ComboBoxBase;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Control;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TextInputControl;
@@ -61,7 +60,7 @@ final class RandomInputs {
     /// They lead to another mode, or start the cluster again.
     private static final Pattern LEAVING =
             Pattern.compile(
-                    "(to|all|edit|exercise)-lessons|(exercise-)?explore|my-cluster|puzzle-skip|start-over|edit-(play|record)|news-lesson");
+                    "all-lessons|explore|menu-(file|lesson)|puzzle-skip|start-over|edit-(play|record)|news-lesson");
 
     private static final List<String> TEXTS =
             List.of(
@@ -363,14 +362,7 @@ final class RandomInputs {
 
     /// Does nothing unless a menu of the window offers the item.
     void choose(String id) {
-        shown(stage.getScene().getRoot())
-                .flatMap(each ->
-                        each instanceof MenuButton menu
-                                ? Menus.all(menu.getItems())
-                                : Stream.empty())
-                .filter(each -> id.equals(each.getId()) && each.isVisible() && !each.isDisable())
-                .findFirst()
-                .ifPresent(MenuItem::fire);
+        Menus.find(stage.getScene(), id).ifPresent(MenuItem::fire);
     }
 
     private void type(List<Node> nodes) {

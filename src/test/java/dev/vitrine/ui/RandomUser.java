@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.UnexpectedErrors;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
+import dev.vitrine.ui.catalogue.CourseCards;
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
@@ -69,14 +71,7 @@ final class RandomUser implements AutoCloseable {
     /// One of them leads on from every screen: the first ones back from a question, the others to
     /// the course.
     private static final List<String> WAYS_OUT =
-            List.of(
-                    "discard-cluster",
-                    "unsaved-question-discard",
-                    "all-lessons",
-                    "to-lessons",
-                    "edit-lessons",
-                    "exercise-lessons",
-                    "backToLesson");
+            List.of("discard-cluster", "unsaved-question-discard", "all-lessons", "backToLesson");
 
     /// More clicks and keys than any screen needs to reach the course.
     private static final int WAY_OUT_MAX = 12;
@@ -121,6 +116,8 @@ final class RandomUser implements AutoCloseable {
         hands =
                 Fx.on(() -> {
                     open.window().files().answer(this::chooseFile);
+                    // The test needs its window.
+                    open.window().commands().on(Command.QUIT).runs(() -> {});
                     watchEndings(open.window().lesson());
 
                     return new RandomInputs(
@@ -273,7 +270,7 @@ final class RandomUser implements AutoCloseable {
         int choice = random.nextInt(10);
         String id =
                 switch (choice) {
-                    case 0, 1, 2 -> "course-explore";
+                    case 0, 1, 2 -> "explore";
                     case 3 -> "lesson-first-producer";
                     case 4 -> "more-own";
                     case 5, 6 -> "lesson-puzzle-" + random.nextInt(1, 3);
@@ -298,7 +295,7 @@ final class RandomUser implements AutoCloseable {
                 () ->
                         shown("lesson-search")
                                 .ifPresent(search -> ((TextInputControl) search).clear()));
-        if (look(() -> shown(id).isPresent())) {
+        if (look(() -> isInCourse(id))) {
             input(
                     "choose " + id,
                     () -> {
@@ -312,6 +309,11 @@ final class RandomUser implements AutoCloseable {
                     });
             fire("discard-cluster");
         }
+    }
+
+    private boolean isInCourse(String id) {
+        CourseCards.scrollTo(open.window().scene(), "#" + id);
+        return shown(id).isPresent();
     }
 
     /// Fails at a dead end.
@@ -416,7 +418,7 @@ final class RandomUser implements AutoCloseable {
     }
 
     private String undoButton() {
-        return open.window().scene().lookup("#undo").getAccessibleText();
+        return open.window().current().newestActionProperty().get().text();
     }
 
     // ---- what must always hold ----

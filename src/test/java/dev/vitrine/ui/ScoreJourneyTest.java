@@ -84,7 +84,7 @@ final class ScoreJourneyTest {
     }
 
     private static long sent(OpenWindow open) {
-        Parent score = (Parent) open.window().bar().row().lookup("#score");
+        Parent score = (Parent) open.window().scene().lookup("#score");
         return score.getChildrenUnmodifiable().stream()
                 .filter(each -> score.isVisible() && each.isVisible())
                 .limit(1)

@@ -34,7 +34,7 @@ final class SpaceJourneyTest {
                 goesOnWithSpace(open);
             }
 
-            open.click("#to-lessons");
+            open.click("#all-lessons");
             open.click("#leave-course");
             goesOnWithSpace(open);
 

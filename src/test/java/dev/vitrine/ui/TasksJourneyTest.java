@@ -87,7 +87,7 @@ final class TasksJourneyTest {
 
     /// The phases of an episode are one control, like the time bar.
     private List<Node> controls() {
-        return Stream.of(".v-top-bar", ".v-news", ".v-time")
+        return Stream.of(".v-toolbar", ".v-news", ".v-time")
                 .flatMap(bar -> open.window().scene().getRoot().lookupAll(bar + " *").stream())
                 .filter(each ->
                         (each instanceof ButtonBase || each instanceof Slider)
@@ -453,7 +453,7 @@ final class TasksJourneyTest {
         until("after the window", goesOn);
         Session before = open.session();
         open.means(file);
-        open.click("#open-cluster");
+        open.click("#open");
         until("from the file", goesOn.and(_ -> !open.session().equals(before)));
         said("Your cluster is back.");
         assertThat(new KeptClusters(home.resolve("clusters")).list()).hasSize(2);
@@ -498,8 +498,7 @@ final class TasksJourneyTest {
                 long fromMs = open.shown().atMs();
                 until("the new texts", now -> now.atMs() > fromMs + 500);
                 Fx.on(() -> {
-                    for (String bar :
-                            List.of(".v-top-bar", "#time", ".v-tabs", "#news > FlowPane")) {
+                    for (String bar : List.of(".v-toolbar", "#time", ".v-tabs", "#news-buttons")) {
                         Parent row = (Parent) open.node(bar);
                         Fitting.faults(row)
                                 .forEach(each -> faults.add(language + " " + width + ": " + each));

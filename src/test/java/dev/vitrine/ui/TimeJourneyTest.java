@@ -108,7 +108,7 @@ final class TimeJourneyTest {
         open.means(run);
         open.choose("time-save");
         Await.until("the run is written", () -> said().equals("Saved: " + run));
-        open.choose("time-open");
+        open.choose("open");
         open.agreeToDiscard();
         Await.until("it is open", () -> said().equals("Opened: " + run));
         Await.until("its end is shown", () -> state().equals("PAST") && appended() >= end);

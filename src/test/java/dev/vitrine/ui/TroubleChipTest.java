@@ -129,7 +129,7 @@ final class TroubleChipTest {
                         projector,
                         window -> {
                             assertThat(chip(window).getText()).isNotEmpty();
-                            return Fitting.faults((Parent) window.scene().lookup(".v-top-bar"));
+                            return Fitting.faults((Parent) window.scene().lookup(".v-toolbar"));
                         });
         assertThat(faults).isEmpty();
     }

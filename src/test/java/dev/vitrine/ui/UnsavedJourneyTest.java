@@ -202,7 +202,7 @@ final class UnsavedJourneyTest {
         open = OpenWindow.asAtFirst(preferences());
         open.means(saved);
 
-        open.choose("open-cluster");
+        open.choose("open");
 
         Await.until(
                 "its topics",

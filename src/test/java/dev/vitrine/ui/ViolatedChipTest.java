@@ -90,7 +90,7 @@ final class ViolatedChipTest {
                         projector,
                         window -> {
                             assertThat(chip(window).isVisible()).isTrue();
-                            return Fitting.faults((Parent) window.scene().lookup(".v-top-bar"));
+                            return Fitting.faults((Parent) window.scene().lookup(".v-toolbar"));
                         });
         assertThat(faults).isEmpty();
     }

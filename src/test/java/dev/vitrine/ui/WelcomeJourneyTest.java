@@ -122,8 +122,8 @@ final class WelcomeJourneyTest {
                     "the first screen in German",
                     () -> open.window().lesson().narrationProperty().get().contains("Küche"));
             assertThat(Fx.on(() -> text(open, "#language"))).isEqualTo("Deutsch");
-            open.click("#to-lessons");
-            open.click("#course-explore");
+            open.click("#all-lessons");
+            open.click("#explore");
             Await.until("it is stored", () -> isLeftInExplore());
         }
         try (OpenWindow open = OpenWindow.with(WELCOME, preferences(), LESSONS)) {

@@ -134,7 +134,7 @@ class WindowFitsTest {
                 CannedWindow.settle(window);
                 found.addAll(beyond(width));
             }
-            found.addAll(Fitting.faults(row(".v-top-bar")));
+            found.addAll(Fitting.faults(row(".v-toolbar")));
             found.addAll(outside((DrawingView) node("#metric-strip")));
             return found;
         });
@@ -143,7 +143,7 @@ class WindowFitsTest {
     /// What reaches beyond the window's right edge.
     private static List<String> beyond(double width) {
         List<String> found = new ArrayList<>();
-        for (String part : List.of(".v-top-bar", "#metric-strip", "#stage", "#drawer")) {
+        for (String part : List.of(".v-toolbar", "#metric-strip", "#stage", "#drawer")) {
             Node node = window.scene().lookup(part);
             double right = node == null ? 0 : node.localToScene(node.getLayoutBounds()).getMaxX();
             // A row of pixels may be shared with what is beyond.
@@ -401,7 +401,7 @@ class WindowFitsTest {
         Fx.on(() -> {
             show(1_280, 720, 100, false);
             switch (sheet) {
-                case "#keys-sheet" -> window.overlays().showKeys();
+                case "#keys-sheet" -> window.overlays().toggleKeys();
                 case "#timings-sheet" -> window.overlays().showTimings();
                 default -> window.overlays().showAbout();
             }

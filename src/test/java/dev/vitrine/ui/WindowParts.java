@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
@@ -165,7 +166,11 @@ final class WindowParts implements AutoCloseable {
         return window.view.travel();
     }
 
-    TopBar bar() {
+    CommandSet commands() {
+        return window.commandSet;
+    }
+
+    RunTools bar() {
         return window.bar;
     }
 

@@ -37,7 +37,7 @@ final class WindowSizesJourneyTest {
     };
 
     private static final String TIME_BAR = "#time .button";
-    private static final String TOP_BAR = ".v-top-bar > .button";
+    private static final String TOP_BAR = ".v-toolbar > .button";
 
     private final List<String> faults = new ArrayList<>();
     private OpenWindow open;
@@ -108,7 +108,7 @@ final class WindowSizesJourneyTest {
     @ValueSource(strings = {"kill-the-leader", "challenge-lost-payments"})
     void lessonAloneAndBesideThePanels(String id) {
         start(id);
-        resize("alone", "#lesson-view #main-button", "#to-lessons");
+        resize("alone", "#lesson-view #main-button", "#all-lessons");
         open.click("#show-words");
         resize("with the glossary", "#lesson-view #main-button");
         open.exploreFreely();
@@ -121,7 +121,7 @@ final class WindowSizesJourneyTest {
     void editor(@TempDir Path folder) throws IOException {
         start(Files.copy(Path.of("scenarios/why-kafka.json"), folder.resolve("own.json")));
         open.click("#to-editor");
-        resize("the editor", "#edit-play", "#edit-lessons", "#edit-record");
+        resize("the editor", "#edit-play", "#all-lessons", "#edit-record");
 
         assertThat(faults).isEmpty();
     }
@@ -135,7 +135,7 @@ final class WindowSizesJourneyTest {
                         library(LessonLibrary.ENGLISH));
         open.click("#all-lessons");
         open.click("#lesson-send-orders");
-        resize("the exercise", "#run-tests", "#exercise-lessons", "#exercise-command");
+        resize("the exercise", "#run-tests", "#all-lessons", "#exercise-command");
 
         assertThat(faults).isEmpty();
     }

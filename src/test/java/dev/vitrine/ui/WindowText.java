@@ -7,6 +7,7 @@ import dev.vitrine.ui.panel.ResponsiveRow;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuBar;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -44,8 +45,15 @@ final class WindowText {
             case ResponsiveRow row ->
                     row.getChildren().stream()
                             .filter(each -> each.isVisible() && !masked.contains(each))
-                            .forEach(each ->
-                                    lines.add(Objects.toString(each.getAccessibleText(), "")));
+                            .forEach(each -> {
+                                if (each.getAccessibleText() == null) {
+                                    collect(each, masked, lines);
+                                } else {
+                                    lines.add(each.getAccessibleText());
+                                }
+                            });
+            // On macOS it is the system's.
+            case MenuBar _ -> {}
             case Parent parent ->
                     parent.getChildrenUnmodifiable().forEach(each -> collect(each, masked, lines));
             default -> {}

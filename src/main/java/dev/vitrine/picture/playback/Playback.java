@@ -426,6 +426,11 @@ public final class Playback {
         return stepPhase(FilmPosition::previous, episodes::previous);
     }
 
+    /// Whether an episode is on the screen, so that [#next] and [#previous] have a phase to go to.
+    public boolean hasPhases() {
+        return film != null ? frame.phase() != null : episodes.isPlaying();
+    }
+
     private boolean stepPhase(Consumer<FilmPosition> inFilm, Runnable inEpisode) {
         if (film != null) {
             if (frame.phase() != null) {

@@ -135,8 +135,8 @@ public record KeptClusters(Path root) {
                 || all.stream().mapToLong(Entry::bytes).sum() >= (long) GIGABYTES_MAX << 30) {
             throw new ClusterException(
                     say(
-                            "Vitrine keeps at most %s clusters or %s GB. Delete one in the menu My"
-                                    + " cluster.",
+                            "Vitrine keeps at most %s clusters or %s GB. Delete one in the menu"
+                                    + " Cluster.",
                             CLUSTERS_MAX, GIGABYTES_MAX));
         }
         try {

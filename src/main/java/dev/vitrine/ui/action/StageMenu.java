@@ -17,6 +17,7 @@ import javafx.scene.layout.Region;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -137,12 +138,26 @@ public final class StageMenu {
     }
 
     /// Runs the first of these offers that the selected subject has.
-    public void runOnSelected(String... ids) {
+    public void runOnSelected(List<String> ids) {
         selected()
                 .ifPresent(thing ->
-                        run(
-                                thing,
-                                actions.offers().find(thing, ids).map(Offer::id).orElse(ids[0])));
+                        run(thing, find(thing, ids).map(Offer::id).orElse(ids.getFirst())));
+    }
+
+    public boolean canRunOnSelected(List<String> ids) {
+        Subject thing = stage().selectionProperty().get();
+        return thing != null
+                && actions.current().isReady()
+                && find(thing, ids).filter(Offer::isPossible).isPresent();
+    }
+
+    private Optional<Offer> find(Subject thing, List<String> ids) {
+        return actions.offers().find(thing, ids.toArray(String[]::new));
+    }
+
+    /// Whether [#open] has a subject.
+    public boolean hasSubject() {
+        return stage().focusedSubject().isPresent() || stage().selectionProperty().get() != null;
     }
 
     public void run(Subject thing, String id) {

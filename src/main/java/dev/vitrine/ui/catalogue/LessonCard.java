@@ -7,9 +7,9 @@ import dev.vitrine.picture.CardPicture;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.model.Catalogue.Progress;
-import dev.vitrine.ui.panel.PanelIcon;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PanelStyles;
+import dev.vitrine.ui.theme.PanelIcon;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.geometry.Insets;
@@ -36,7 +36,7 @@ final class LessonCard extends StackPane {
     private static final List<String> LEVELS = List.of("first steps", "basics", "advanced");
 
     private final Entry entry;
-    private final CoursePage.Actions actions;
+    private final LessonAccess access;
     private final Button start = new Button();
     private final Button more = new Button("…");
     private final StackPane top = new StackPane();
@@ -48,13 +48,9 @@ final class LessonCard extends StackPane {
 
     /// @param isNext whether it is the next lesson to do
     /// @param answers the user's first answers in this lesson
-    LessonCard(
-            Entry entry,
-            boolean isNext,
-            List<AnswerSheet.Entry> answers,
-            CoursePage.Actions actions) {
+    LessonCard(Entry entry, boolean isNext, List<AnswerSheet.Entry> answers, LessonAccess access) {
         this.entry = entry;
-        this.actions = actions;
+        this.access = access;
         this.answers = answers;
         getStyleClass().add("v-lesson-card");
         if (isNext) {
@@ -71,7 +67,7 @@ final class LessonCard extends StackPane {
         }
         top.getStyleClass().add("v-card-top");
         wantsPicture = isReadable();
-        if (!isReadable() || !actions.hasPicture(entry.file())) {
+        if (!isReadable() || !access.hasPicture().test(entry.file())) {
             top.getChildren().add(inPlaceOfPicture());
         }
         VBox face = new VBox(top, title, subtitle, state);
@@ -82,7 +78,7 @@ final class LessonCard extends StackPane {
         start.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);
         start.setAccessibleText(joined(", ", entry.title(), entry.subtitle(), level(), progress()));
         start.setAccessibleHelp(about());
-        start.setOnAction(event -> actions.goOn(entry.file()));
+        start.setOnAction(event -> access.goOn().accept(entry.file()));
         getChildren().addAll(start, face);
         if (isReadable() && !entry.isExercise()) {
             addMenu();
@@ -129,14 +125,14 @@ final class LessonCard extends StackPane {
                                     ? say("Start again")
                                     : say("Start the lesson"));
             again.setId("start-" + entry.id());
-            again.setOnAction(event -> actions.start(entry.file()));
+            again.setOnAction(event -> access.start(entry));
             MenuItem copy = new MenuItem(say("Copy this lesson…"));
             copy.setId("copy-lesson");
-            copy.setOnAction(event -> actions.copy(entry.file()));
+            copy.setOnAction(event -> access.copy().accept(entry.file()));
             MenuItem edit = new MenuItem(say("Edit this lesson"));
             edit.setId("edit-lesson");
-            edit.setVisible(actions.canEdit(entry.file()));
-            edit.setOnAction(event -> actions.edit(entry.file()));
+            edit.setVisible(access.canEdit().test(entry.file()));
+            edit.setOnAction(event -> access.edit().accept(entry.file()));
             more.setContextMenu(new ContextMenu(again, edit, copy));
         }
         return more.getContextMenu();
@@ -146,8 +142,7 @@ final class LessonCard extends StackPane {
         if (!isReadable()) {
             return say("Read it again");
         }
-        boolean isBegun = canResume() || entry.progress().isUnderWay() || entry.progress().done();
-        return isBegun ? progress() : isNext ? say("next") : minutes();
+        return entry.progress().isBegun() ? progress() : isNext ? say("next") : minutes();
     }
 
     private String progress() {
@@ -217,7 +212,7 @@ final class LessonCard extends StackPane {
     void loadPicture() {
         if (wantsPicture) {
             wantsPicture = false;
-            actions.readPicture(entry.file(), () -> getScene() != null, this::show);
+            access.pictures().read(entry.file(), () -> getScene() != null, this::show);
         }
     }
 

@@ -1,25 +1,20 @@
 package dev.vitrine.ui.catalogue;
 
-import static dev.vitrine.support.text.Texts.say;
-
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.panel.PanelParts;
-import dev.vitrine.ui.theme.Styles;
 
 import javafx.scene.control.Button;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// A row with a button for each puzzle, above the parts of the course. The puzzles also keep their
+/// A row with a button for each puzzle, below the parts of the course. The puzzles also keep their
 /// cards in these parts.
 final class PuzzleRow extends FlowPane {
-    PuzzleRow(List<Catalogue.Entry> puzzles, Consumer<Path> start) {
+    PuzzleRow(List<Catalogue.Entry> puzzles, Consumer<Catalogue.Entry> start) {
         setId("puzzle-row");
-        getChildren().add(PanelParts.label(say("Puzzles"), Styles.TITLE));
         for (Catalogue.Entry each : puzzles) {
             // Strip the prefix "Break it:", which all puzzles of the course have.
             String name = each.title().substring(each.title().indexOf(':') + 1).strip();
@@ -27,7 +22,7 @@ final class PuzzleRow extends FlowPane {
             button.setId("puzzle-" + each.id());
             button.setTooltip(new Tooltip(each.summary()));
             button.setAccessibleHelp(each.summary());
-            button.setOnAction(_ -> start.accept(each.file()));
+            button.setOnAction(_ -> start.accept(each));
             getChildren().add(button);
         }
     }

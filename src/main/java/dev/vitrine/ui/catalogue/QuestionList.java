@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Lists the questions that the course answers, above its cards. The list is collapsed behind one
-/// link. During a search, the best matches are shown.
+/// Lists the questions that the course answers, below its cards. The list is collapsed behind one
+/// link. During a search, the best matches are shown above the cards.
 final class QuestionList extends VBox {
     /// The maximum number of questions in a search result.
     private static final int FOUND_MAX = 3;
 
-    private final CoursePage.Actions actions;
+    private final LessonAccess.Starter starter;
     private final Consumer<GlossaryTerm> lookUp;
     private final Hyperlink fold = new Hyperlink();
     private Catalogue course = new Catalogue(List.of());
@@ -37,8 +37,8 @@ final class QuestionList extends VBox {
     private @Nullable SearchIndex<CourseQuestion> index;
 
     /// @param lookUp shows an entry of the glossary
-    QuestionList(CoursePage.Actions actions, Consumer<GlossaryTerm> lookUp) {
-        this.actions = actions;
+    QuestionList(LessonAccess.Starter starter, Consumer<GlossaryTerm> lookUp) {
+        this.starter = starter;
         this.lookUp = lookUp;
         setId("questions");
         fold.setId("all-questions");
@@ -91,14 +91,17 @@ final class QuestionList extends VBox {
         int number = course.questions().indexOf(question) + 1;
         GlossaryTerm term = GlossaryTerm.of(question.term());
         Hyperlink link = link(question.text(), "question-" + number);
+        link.setWrapText(true);
+        link.maxWidthProperty().bind(widthProperty());
         FlowPane row = new FlowPane(link);
+        row.setMinWidth(0);
         row.getStyleClass().add("v-question-row");
         Catalogue.Entry lesson = course.find(question.lesson()).orElse(null);
         if (lesson == null) {
             link.setOnAction(event -> lookUp.accept(term));
         } else {
             link.setOnAction(
-                    event -> actions.startAt(lesson.file(), question.chapter(), question.step()));
+                    event -> starter.start(lesson.file(), question.chapter(), question.step()));
             row.getChildren()
                     .add(PanelParts.text(say("Lesson: %s", lesson.title()), "v-question-place"));
         }

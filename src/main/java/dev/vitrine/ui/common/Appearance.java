@@ -5,6 +5,7 @@ import dev.vitrine.ui.panel.PanelStyles;
 import dev.vitrine.ui.theme.Theme;
 
 import javafx.application.ColorScheme;
+import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.scene.Scene;
 import javafx.util.Subscription;
@@ -24,6 +25,9 @@ public final class Appearance {
 
     /// Font size of tooltips and menus at 100 %, in pixels. They are windows of their own.
     private static final double POPUP_TYPE = 13;
+
+    /// Without a compositor, the shadow and the corners of a menu would stand on white.
+    private static final String FLAT = "-fx-effect: null; -fx-background-radius: 0;";
 
     /// The values that the parts of the window need to draw themselves.
     ///
@@ -98,8 +102,9 @@ public final class Appearance {
         String css =
                 String.format(
                         Locale.ROOT,
-                        ".tooltip, .context-menu { -fx-font-size: %.1fpx; }",
-                        POPUP_TYPE * factor);
+                        ".tooltip, .context-menu { -fx-font-size: %.1fpx; %s }",
+                        POPUP_TYPE * factor,
+                        Platform.isSupported(ConditionalFeature.TRANSPARENT_WINDOW) ? "" : FLAT);
         return "data:text/css;base64,"
                 + Base64.getEncoder().encodeToString(css.getBytes(StandardCharsets.UTF_8));
     }

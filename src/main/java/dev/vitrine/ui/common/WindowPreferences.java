@@ -8,7 +8,6 @@ import dev.vitrine.ui.panel.Drawer;
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -51,6 +50,9 @@ public final class WindowPreferences {
 
     /// The maximum number of the user's own lessons that are listed.
     static final int OWN_LESSONS_MAX = 5;
+
+    private static final RecentPaths OWN_LESSONS = new RecentPaths("own-lesson-", OWN_LESSONS_MAX);
+    private static final RecentPaths RECENT_FILES = new RecentPaths("recent-", 8);
 
     private static final double SIDE_MAX = 10_000;
 
@@ -271,33 +273,25 @@ public final class WindowPreferences {
 
     /// The user's own lessons, last opened first.
     public List<Path> ownLessons() {
-        return ownLessons(kept);
+        return OWN_LESSONS.in(kept);
     }
 
-    private static List<Path> ownLessons(Properties all) {
-        List<Path> found = new ArrayList<>();
-        for (int i = 0; i < OWN_LESSONS_MAX; i++) {
-            String path = all.getProperty("own-lesson-" + i, "");
-            if (!path.isEmpty()) {
-                found.add(Path.of(path));
-            }
-        }
-        return found;
-    }
-
-    /// Moves a lesson to the front of the recent lessons. A full list drops the least recently
-    /// opened lesson.
+    /// Moves a lesson to the front of the recent lessons.
     public void ownLesson(Path opened) {
-        change(
-                "own-lesson " + opened,
-                all -> {
-                    List<Path> lessons = ownLessons(all);
-                    lessons.remove(opened);
-                    lessons.addFirst(opened);
-                    for (int i = 0; i < Math.min(lessons.size(), OWN_LESSONS_MAX); i++) {
-                        all.setProperty("own-lesson-" + i, lessons.get(i).toString());
-                    }
-                });
+        change("own-lesson " + opened, all -> OWN_LESSONS.addFirst(all, opened));
+    }
+
+    /// The files of all kinds that the user has opened, the last one first.
+    public List<Path> recentFiles() {
+        return RECENT_FILES.in(kept);
+    }
+
+    public void addRecentFile(Path opened) {
+        change("recent " + opened, all -> RECENT_FILES.addFirst(all, opened));
+    }
+
+    public void removeRecentFile(Path file) {
+        change("recent " + file, all -> RECENT_FILES.remove(all, file));
     }
 
     /// The lessons' language; empty when none was chosen.

@@ -21,6 +21,8 @@ import javafx.application.Platform;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -30,34 +32,46 @@ import java.util.function.LongFunction;
 public record Forks(
         Sessions sessions, TimeTravel travel, CurrentSession current, Notifications notifications) {
 
-    /// Forks the run at the shown moment.
+    /// Forks the run at the shown moment, or tells the user why that is not possible.
     public void fork() {
-        Branch from = travel.branches().shown();
-        Script script = from.script();
+        refusal().ifPresentOrElse(notifications::info, this::forkNow);
+    }
+
+    public boolean canFork() {
+        return refusal().isEmpty();
+    }
+
+    private Optional<String> refusal() {
+        Script script = travel.branches().shown().script();
         Lesson played = script == null ? null : script.lesson();
         OptionalLong at = travel.pastMs();
+        String why = null;
         if (at.isEmpty()) {
-            notifications.info(
-                    say(
-                            "Go to an earlier moment first. A fork starts at the moment that is"
-                                    + " shown."));
+            why = say("Go to an earlier moment first. A fork starts at the moment that is shown.");
         } else if (played != null && played.isChallenge()) {
-            notifications.info(
-                    say("A challenge can't be forked. Go back to the lesson and start over."));
+            why = say("A challenge can't be forked. Go back to the lesson and start over.");
         } else if (played != null && played.sideBySide() != null) {
-            notifications.info(say("A lesson with two clusters can't be forked."));
+            why = say("A lesson with two clusters can't be forked.");
         } else if (script == null) {
-            notifications.error(
-                    say("You can only fork a run that started with a new cluster in this window."));
+            why = say("You can only fork a run that started with a new cluster in this window.");
         } else if (script.actionLog().fullAtMs() <= at.getAsLong()) {
-            notifications.error(
+            why =
                     say(
                             "The action log was already full at that point. Fork the run at an"
-                                    + " earlier moment."));
-        } else if (played != null) {
-            forkLesson(new Origin(from, at.getAsLong()), script, played);
+                                    + " earlier moment.");
+        }
+        return Optional.ofNullable(why);
+    }
+
+    private void forkNow() {
+        Branch from = travel.branches().shown();
+        Script script = Objects.requireNonNull(from.script());
+        Origin origin = new Origin(from, travel.pastMs().orElseThrow());
+        Lesson played = script.lesson();
+        if (played != null) {
+            forkLesson(origin, script, played);
         } else {
-            forkFreePlay(new Origin(from, at.getAsLong()), script, script.sides(), () -> {});
+            forkFreePlay(origin, script, script.sides(), () -> {});
         }
     }
 

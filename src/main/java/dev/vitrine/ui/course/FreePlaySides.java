@@ -34,6 +34,17 @@ public record FreePlaySides(Forks forks, RunView view, Modes modes, AddPopovers 
                                                 replay, script.sides(), button, this::continueOn)));
     }
 
+    public boolean canCompare() {
+        return !isInLesson()
+                && view.travel().branches().shown().script() != null
+                && (view.travel().pastMs().isPresent() || forks.current().isReady());
+    }
+
+    private boolean isInLesson() {
+        return modes.current() instanceof Mode.InLesson
+                || modes.current() instanceof Mode.Challenge;
+    }
+
     /// Continues with the value of the left cluster.
     public void keepLeft() {
         continueOn(null);
@@ -57,7 +68,7 @@ public record FreePlaySides(Forks forks, RunView view, Modes modes, AddPopovers 
     /// up to that moment, tells the user why instead.
     private void atShownMoment(BiConsumer<Origin, Script> then) {
         OptionalLong past = view.travel().pastMs();
-        if (modes.current() instanceof Mode.InLesson || modes.current() instanceof Mode.Challenge) {
+        if (isInLesson()) {
             forks.notifications()
                     .info(say("Leave the lesson to compare two clusters in free play."));
         } else if (past.isPresent()) {

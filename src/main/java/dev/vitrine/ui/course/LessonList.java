@@ -239,7 +239,7 @@ public final class LessonList {
     }
 
     /// Adds the user's own file to the list, also if it is invalid.
-    void open(Path file) {
+    public void open(Path file) {
         Path whole = file.toAbsolutePath().normalize();
         if (!library.has(whole)) {
             preferences.ownLesson(whole);

@@ -243,6 +243,16 @@ public final class Lessons {
         }
     }
 
+    public boolean canGoBack() {
+        return modes.current() instanceof Mode.InLesson
+                && model.stepProperty().get() > 0
+                && (model.hasStepBefore() || model.phaseProperty().get() == Phase.FINISHED);
+    }
+
+    public boolean hasNext() {
+        return next().isPresent();
+    }
+
     private StepPosition position(Lesson lesson) {
         if (model.phaseProperty().get() == Phase.FINISHED) {
             return StepPosition.endOf(lesson);

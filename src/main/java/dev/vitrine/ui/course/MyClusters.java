@@ -36,11 +36,6 @@ public final class MyClusters {
     private static final ExtensionFilter FILES =
             new ExtensionFilter(english("Vitrine cluster"), "*" + ClusterFile.SUFFIX);
 
-    /// The JSON file is the plan in an unpacked folder.
-    private static final ExtensionFilter READABLE =
-            new ExtensionFilter(
-                    FILES.getDescription(), "*" + ClusterFile.SUFFIX, "*.zip", "*.json");
-
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT)
                     .withZone(ZoneId.systemDefault());
@@ -187,15 +182,8 @@ public final class MyClusters {
         };
     }
 
-    public void open() {
-        Path from = files.toRead(READABLE);
-        if (from != null) {
-            open(from, () -> {});
-        }
-    }
-
     /// @param otherwise runs if the cluster cannot be opened; the error is shown
-    void open(Path from, Runnable otherwise) {
+    public void open(Path from, Runnable otherwise) {
         notifications.progress(say("Opening %s …", from.getFileName()));
         commands.ask(
                 () -> StoredCluster.open(from, kept),

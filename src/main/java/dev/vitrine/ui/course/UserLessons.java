@@ -9,10 +9,8 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.edit.EditedFile;
 import dev.vitrine.lesson.edit.LessonDocument;
-import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.file.LessonWriter;
-import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.json.JsonFile;
 import dev.vitrine.run.player.replay.LessonFromSession;
 import dev.vitrine.run.player.replay.RecordedSession;
@@ -43,8 +41,6 @@ import java.util.function.Supplier;
 /// are never changed. All methods are for the JavaFX thread.
 public final class UserLessons {
     private static final ExtensionFilter LESSON = new ExtensionFilter(english("Lesson"), "*.json");
-    private static final ExtensionFilter COURSE =
-            new ExtensionFilter(english("Course"), "*.zip", "*.json");
 
     private final LessonList lessons;
     private final TimeTravel travel;
@@ -77,23 +73,6 @@ public final class UserLessons {
 
     public void setOnSaved(Consumer<Path> action) {
         onSaved = action;
-    }
-
-    /// Adds a file that the user chooses to the course.
-    public void open() {
-        Path file = files.toRead(LESSON);
-        if (file != null) {
-            lessons.open(file);
-        }
-    }
-
-    /// Reads a teacher's course that the user chooses.
-    public void openCourse(Consumer<LessonLibrary> then) {
-        Path source = files.toRead(COURSE);
-        if (source != null) {
-            LessonLibrary shipped = lessons.library().withoutCourse();
-            commands.ask(() -> OwnCourse.open(source, shipped), then);
-        }
     }
 
     public void copy(Path lesson) {

@@ -6,19 +6,21 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.edit.EditedFile;
 import dev.vitrine.lesson.edit.LessonDocument;
+import dev.vitrine.ui.command.Choice;
+import dev.vitrine.ui.command.Tools;
 import dev.vitrine.ui.common.Appearance;
-import dev.vitrine.ui.draw.Modifiers;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.ResponsiveRow;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.LiveText;
+import dev.vitrine.ui.theme.Styles;
 
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
-import javafx.scene.control.MenuButton;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -26,8 +28,11 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// The page of the editor: the list of steps, the picture of one, and its fields. All methods are
@@ -39,25 +44,10 @@ public final class EditorPage extends BorderPane {
 
     private static final double FIELDS_SHARE = 0.3;
 
-    /// The window's callbacks for the page.
-    public interface Actions {
-        void showLessons();
+    private final Label title = PanelParts.label("", Styles.TITLE);
+    private final Label saved = PanelParts.label("", Styles.MUTED);
+    private final Label verdict = new Label();
 
-        void play(Path file);
-
-        /// Lets the user go on in free play after the last step.
-        void recordMore(Lesson lesson);
-    }
-
-    @FXML private ResponsiveRow header;
-    @FXML private Button lessons;
-    @FXML private Label title;
-    @FXML private Label saved;
-    @FXML private Label verdict;
-    @FXML private Button undo;
-    @FXML private Button redo;
-    @FXML private MenuButton share;
-    @FXML private Button play;
     @FXML private VBox side;
     @FXML private ListView<Integer> steps;
     @FXML private Button join;
@@ -81,11 +71,16 @@ public final class EditorPage extends BorderPane {
     /// exists.
     private boolean isRebuilding;
 
-    public EditorPage(EditedFile file, Actions actions, Sharing sharing) {
+    /// @param recordMore lets the user go on in free play after the last step
+    public EditorPage(EditedFile file, Consumer<Lesson> recordMore) {
         model = new EditorModel(file, this::update);
         stage = new EditorStage(model);
         Fxml.load("editor.fxml", this, Map.of("stage", stage));
-        header.hideInOrder(verdict, redo, undo);
+        saved.setId("edit-saved");
+        verdict.setId("edit-verdict");
+        title.setMinWidth(USE_PREF_SIZE);
+        saved.setMinWidth(USE_PREF_SIZE);
+        verdict.setMinWidth(USE_PREF_SIZE);
         side.prefWidthProperty().bind(widthProperty().multiply(LIST_SHARE));
         fields.prefHeightProperty().bind(heightProperty().multiply(FIELDS_SHARE));
         steps.setCellFactory(_ -> new StepCell(model));
@@ -96,35 +91,18 @@ public final class EditorPage extends BorderPane {
                         rebuild(() -> step = chosen);
                     }
                 });
-        connectButtons(actions);
-        share.setOnShowing(_ -> {
-            share.getItems().setAll(sharing.slides(model.document().lesson(), Math.max(0, step)));
-            if (model.save()) {
-                share.getItems().addAll(sharing.pages(model.document()));
-            }
-        });
+        connectButtons(recordMore);
         addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         LiveText.onChange(this, () -> rebuild(() -> {}));
         rebuild(() -> {});
     }
 
-    private void connectButtons(Actions actions) {
-        lessons.setOnAction(_ -> {
-            model.save();
-            actions.showLessons();
-        });
-        play.setOnAction(_ -> {
-            if (model.save()) {
-                actions.play(file());
-            }
-        });
+    private void connectButtons(Consumer<Lesson> recordMore) {
         record.setOnAction(_ -> {
             if (model.save()) {
-                actions.recordMore(lesson());
+                recordMore.accept(lesson());
             }
         });
-        undo.setOnAction(_ -> rebuild(model::undo));
-        redo.setOnAction(_ -> rebuild(model::redo));
         join.setOnAction(_ -> rebuild(() -> model.join(step)));
         delete.setOnAction(
                 _ -> rebuild(() -> model.change("", document -> document.withoutStep(step))));
@@ -133,15 +111,60 @@ public final class EditorPage extends BorderPane {
     }
 
     private void pressed(KeyEvent event) {
-        if (Modifiers.isShortcut(event)
-                && (event.getCode() == KeyCode.Z || event.getCode() == KeyCode.Y)) {
-            (event.isShiftDown() || event.getCode() == KeyCode.Y ? redo : undo).fire();
-            steps.requestFocus();
-            event.consume();
-        } else if (event.getCode() == KeyCode.ENTER && !row.selection().isEmpty()) {
+        if (event.getCode() == KeyCode.ENTER && !row.selection().isEmpty()) {
             stage.showReferenceMenu();
             event.consume();
         }
+    }
+
+    /// The tools of the editor.
+    ///
+    /// @param buttons the buttons of its commands; the last one is the most important
+    public Tools tools(List<Labeled> buttons) {
+        List<Node> nodes = new ArrayList<>(List.of(title, saved, Tools.gap(), verdict));
+        nodes.addAll(buttons);
+        List<Consumer<Boolean>> steps =
+                new ArrayList<>(ResponsiveRow.hiding(saved, title, verdict));
+        for (Labeled each : buttons.subList(0, buttons.size() - 1)) {
+            steps.add(taken -> PanelParts.show(each, !taken));
+        }
+        return new Tools(nodes, steps);
+    }
+
+    public boolean canUndo() {
+        return model.canUndo();
+    }
+
+    public boolean canRedo() {
+        return model.canRedo();
+    }
+
+    public void undo() {
+        if (canUndo()) {
+            rebuild(model::undo);
+            steps.requestFocus();
+        }
+    }
+
+    public void redo() {
+        if (canRedo()) {
+            rebuild(model::redo);
+            steps.requestFocus();
+        }
+    }
+
+    /// The slides of the selected step, and the pages of the lesson if it can be saved.
+    public List<Choice> exports(Sharing sharing) {
+        List<Choice> choices = new ArrayList<>(sharing.slides(lesson(), Math.max(0, step)));
+        if (model.save()) {
+            choices.addAll(sharing.pages(model.document()));
+        }
+        return choices;
+    }
+
+    /// Writes the file, and returns whether it has all changes.
+    public boolean saveNow() {
+        return model.save();
     }
 
     public Path file() {
@@ -208,15 +231,12 @@ public final class EditorPage extends BorderPane {
             return;
         }
         LessonDocument document = model.document();
-        lessons.setText("‹ " + say("Lessons"));
         title.setText(lesson().title());
         saved.setText(
                 model.isSaved()
                         ? say("%s, saved", file().getFileName())
                         : say("%s, not saved yet", file().getFileName()));
         showVerdict();
-        undo.setDisable(!model.canUndo());
-        redo.setDisable(!model.canRedo());
         join.setDisable(step < 0 || !document.canJoin(step));
         delete.setDisable(step < 0 || document.steps().size() == 1);
         PanelParts.show(record, document.json().has("/chapters") && lesson().sideBySide() == null);

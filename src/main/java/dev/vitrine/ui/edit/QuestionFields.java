@@ -48,7 +48,6 @@ final class QuestionFields extends VBox {
         getStyleClass().add("v-fields");
         answer.setId("edit-right");
         menu.setId("choose-question");
-        menu.getStyleClass().add("v-add");
         // JavaFX does not open a menu without items.
         menu.getItems().add(new MenuItem());
         menu.setOnShowing(_ -> fillMenu());

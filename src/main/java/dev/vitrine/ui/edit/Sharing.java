@@ -10,6 +10,7 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.support.failure.UserFacingException;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.support.text.Texts;
+import dev.vitrine.ui.command.Choice;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
@@ -17,9 +18,6 @@ import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.slide.Slide;
 import dev.vitrine.ui.slide.SlideFormat;
 
-import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.SimpleBooleanProperty;
-import javafx.scene.control.MenuItem;
 import javafx.stage.FileChooser.ExtensionFilter;
 
 import java.io.IOException;
@@ -44,7 +42,7 @@ public final class Sharing implements AutoCloseable {
     private final Commands commands;
     private final Notifications notifications;
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
-    private final BooleanProperty isBusy = new SimpleBooleanProperty();
+    private boolean isBusy;
 
     public Sharing(FilePrompt files, Commands commands, Notifications notifications) {
         this.files = files;
@@ -52,9 +50,9 @@ public final class Sharing implements AutoCloseable {
         this.notifications = notifications;
     }
 
-    /// Returns the export items for the step in the lesson view; none if the view shows no step, or
+    /// Returns the exports for the step in the lesson view; none if the view shows no step, or
     /// hides the stage.
-    public List<MenuItem> slides(LessonModel shown) {
+    public List<Choice> slides(LessonModel shown) {
         Lesson lesson = shown.lessonProperty().get();
         if (lesson == null
                 || shown.welcomeProperty().get() != null
@@ -67,11 +65,11 @@ public final class Sharing implements AutoCloseable {
         return step < 0 || lesson.isChallenge() ? List.of() : slides(lesson, step);
     }
 
-    /// Returns a menu item for each slide format. An item plays the lesson up to the step in the
+    /// Returns a choice for each slide format. A choice plays the lesson up to the step in the
     /// background, so the user can go on meanwhile.
     ///
     /// @param step the index over all chapters, from 0
-    public List<MenuItem> slides(Lesson lesson, int step) {
+    public List<Choice> slides(Lesson lesson, int step) {
         return Stream.of(SlideFormat.values())
                 .map(format ->
                         item(
@@ -97,7 +95,7 @@ public final class Sharing implements AutoCloseable {
     }
 
     /// @param saved a document without unsaved changes, because the export reads its file
-    List<MenuItem> pages(LessonDocument saved) {
+    List<Choice> pages(LessonDocument saved) {
         return List.of(
                 page("page", say("Web page…"), saved, ".html", "export", "--html"),
                 page("handout", say("Hand-out…"), saved, "-handout.html", "handout", "--output"),
@@ -111,7 +109,7 @@ public final class Sharing implements AutoCloseable {
                         "--output"));
     }
 
-    private MenuItem page(
+    private Choice page(
             String id, String text, LessonDocument saved, String ending, String... command) {
         return item(
                 id,
@@ -144,12 +142,13 @@ public final class Sharing implements AutoCloseable {
                 : LessonLibrary.ENGLISH;
     }
 
-    private MenuItem item(String id, String text, Runnable action) {
-        MenuItem item = new MenuItem(text);
-        item.setId("share-" + id);
-        item.disableProperty().bind(isBusy);
-        item.setOnAction(_ -> action.run());
-        return item;
+    private static Choice item(String id, String text, Runnable action) {
+        return Choice.of("share-" + id, text, action);
+    }
+
+    /// One export runs at a time.
+    public boolean isIdle() {
+        return !isBusy;
     }
 
     /// @param work writes a file in the background, and returns its warnings
@@ -166,7 +165,7 @@ public final class Sharing implements AutoCloseable {
         if (to == null) {
             return;
         }
-        isBusy.set(true);
+        isBusy = true;
         notifications.begin(
                 say(
                         "Playing the lesson to write %s. This can take a minute or two …",
@@ -174,12 +173,12 @@ public final class Sharing implements AutoCloseable {
         commands.ask(
                 Commands.waiting(work.apply(to)),
                 warnings -> {
-                    isBusy.set(false);
+                    isBusy = false;
                     notifications.progressEnded();
                     notifications.report((say("Saved: %s", to) + " " + warnings).strip());
                 },
                 failure -> {
-                    isBusy.set(false);
+                    isBusy = false;
                     notifications.failed(failure);
                 });
     }

@@ -1,5 +1,6 @@
 package dev.vitrine.ui.exercise;
 
+import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.classroom.exercise.ExerciseText;
@@ -10,6 +11,7 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.lesson.Exercise;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.run.ClusterSetup;
+import dev.vitrine.ui.command.Tools;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
@@ -18,14 +20,18 @@ import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.ResponsiveRow;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.LiveText;
+import dev.vitrine.ui.theme.Styles;
 
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Labeled;
 import javafx.scene.layout.BorderPane;
 
 import org.jspecify.annotations.Nullable;
@@ -35,25 +41,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /// The page of one exercise. Above is the task or the picture of a test. Below are the results, the
 /// student's command and the program's output. All methods are for the JavaFX thread.
 @SuppressWarnings("NullAway.Init")
 public final class ExercisePage extends BorderPane implements AutoCloseable {
-    /// The window's callbacks for the page.
-    public interface Actions {
-        void showLessons();
-
-        /// Shows the cluster with all panels.
-        void explore();
-
-        /// Called when all tests have a result.
-        void onTested(int passed);
-
-        /// Blocks until the window's own cluster has ended. Any thread may call.
-        void awaitNoCluster();
-    }
-
     /// An exercise and where it comes from.
     ///
     /// @param key its name in the preferences
@@ -62,13 +55,6 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
     /// A moment in the recording of a test. The page still owns the recording.
     public record Moment(String title, Recording recording, long ms) {}
 
-    @FXML private ResponsiveRow header;
-    @FXML private Button lessons;
-    @FXML private Label title;
-    @FXML private Label address;
-    @FXML private ToggleButton task;
-    @FXML private Button hint;
-    @FXML private Button explore;
     @FXML private Label summary;
     @FXML private Label remark;
     @FXML private Button moment;
@@ -76,7 +62,15 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
 
     private final Lesson lesson;
     private final Exercise exercise;
-    private final Actions actions;
+    private final IntConsumer onTested;
+    private final Runnable awaitNoCluster;
+    private final Label title = PanelParts.label("", Styles.TITLE);
+    private final Label address = new Label();
+    private final StringProperty nextHint = new SimpleStringProperty("");
+
+    /// Whether the task is shown, and not the picture of a test.
+    private final BooleanProperty task = new SimpleBooleanProperty(true);
+
     private final Commands commands;
     private final CommandForm form;
     private final TaskPane taskPane;
@@ -92,15 +86,19 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
     /// Why the command or the cluster did not start; empty if they did.
     private String trouble = "";
 
+    /// @param onTested receives the number of passed tests, when all tests have a result
+    /// @param awaitNoCluster blocks until the window's own cluster has ended; any thread may call
     public ExercisePage(
             Source source,
-            Actions actions,
+            IntConsumer onTested,
+            Runnable awaitNoCluster,
             WindowPreferences preferences,
             FilePrompt files,
             Commands commands) {
         this.lesson = source.lesson();
         this.exercise = Objects.requireNonNull(lesson.exercise());
-        this.actions = actions;
+        this.onTested = onTested;
+        this.awaitNoCluster = awaitNoCluster;
         this.commands = commands;
         form = new CommandForm(source.key(), preferences, files, this::startTests);
         taskPane = new TaskPane(exercise, source.file(), form::chooseFolder, commands);
@@ -118,10 +116,17 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
                         "output",
                         output);
         Fxml.load("exercise.fxml", this, parts);
-        header.hideInOrder(address, title);
+        title.setMinWidth(USE_PREF_SIZE);
+        address.setId("exercise-address");
+        address.setMinWidth(USE_PREF_SIZE);
+        LiveText.setTip(
+                address,
+                english(
+                        "Your program finds the brokers' address in the environment variable"
+                                + " KAFKA_BOOTSTRAP_SERVERS."));
         title.setText(lesson.title());
-        taskPane.visibleProperty().bind(task.selectedProperty());
-        stage.visibleProperty().bind(task.selectedProperty().not());
+        taskPane.visibleProperty().bind(task);
+        stage.visibleProperty().bind(task.not());
         connectButtons();
         form.kafkaPortProperty().subscribe(this::arrange);
         LiveText.onChange(this, this::arrange);
@@ -129,23 +134,8 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
     }
 
     private void connectButtons() {
-        lessons.setOnAction(event -> {
-            stop();
-            actions.showLessons();
-        });
-        explore.setOnAction(event -> {
-            stop();
-            actions.explore();
-        });
-        // Before the first test there is no picture to change to.
-        task.setOnAction(event -> task.setSelected(task.isSelected() || shown == null));
-        hint.setOnAction(event -> {
-            taskPane.showHint();
-            task.setSelected(true);
-            arrange();
-        });
         moment.setOnAction(event -> {
-            task.setSelected(false);
+            task.set(false);
             Objects.requireNonNull(shown).showMoment();
             output.showKill();
         });
@@ -156,6 +146,38 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
                 startTests();
             }
         });
+    }
+
+    /// The tools of the exercise, with the buttons of its two commands.
+    public Tools tools(Node taskButton, Labeled hintButton) {
+        hintButton.textProperty().bind(nextHint);
+        PanelParts.show(hintButton, !exercise.hints().isEmpty());
+        return new Tools(
+                List.of(title, Tools.gap(), taskButton, hintButton, address),
+                ResponsiveRow.hiding(address, title));
+    }
+
+    public boolean hasHint() {
+        return taskPane.shownHints() < exercise.hints().size();
+    }
+
+    public void showHint() {
+        taskPane.showHint();
+        task.set(true);
+        arrange();
+    }
+
+    public boolean showsTask() {
+        return task.get();
+    }
+
+    /// Before the first test there is no picture to change to.
+    public boolean hasTestPicture() {
+        return shown != null;
+    }
+
+    public void toggleTask() {
+        task.set(!task.get() || !hasTestPicture());
     }
 
     /// Whether broker 1 listens on `localhost:9092`.
@@ -211,12 +233,12 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
         int port = kafkaPortProperty().get() ? ClusterSetup.KAFKA_PORT : 0;
         attempt = new Attempt(lesson, command, port, commands, this::follow);
         attempt.start(() -> {
-            actions.awaitNoCluster();
+            awaitNoCluster.run();
             if (before != null) {
                 before.awaitEnd();
             }
         });
-        task.setSelected(false);
+        task.set(false);
         test.requestFocus();
     }
 
@@ -233,11 +255,11 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
                     .filter(result -> !result.passed())
                     .findFirst()
                     .ifPresent(failed -> shown = tests.get(failed.number() - 1));
-            actions.onTested((int) now.results().stream().filter(TestResult::passed).count());
+            onTested.accept((int) now.results().stream().filter(TestResult::passed).count());
         }
         now.failure().ifPresent(failure -> trouble = explain(failure));
         if (!now.isRunning() && (now.failure().isPresent() || moment().isEmpty())) {
-            task.setSelected(true);
+            task.set(true);
         }
         arrange();
     }
@@ -257,12 +279,12 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
 
     private void choose(int number) {
         shown = Objects.requireNonNull(attempt).tests().get(number - 1);
-        task.setSelected(false);
+        task.set(false);
         arrange();
     }
 
     /// Ends the tests and the program, if they run.
-    private void stop() {
+    public void stop() {
         if (attempt != null) {
             attempt.stop();
         }
@@ -278,7 +300,7 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
     // ---- what it shows -------------------------------------------------------------------------
 
     private void arrange() {
-        arrangeHeader();
+        arrangeTools();
         Attempt now = attempt;
         List<TestResult> known = now == null ? List.of() : now.results();
         boolean hasPassed =
@@ -304,8 +326,7 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
         }
     }
 
-    private void arrangeHeader() {
-        lessons.setText("‹ " + say("Lessons"));
+    private void arrangeTools() {
         String live = shown == null ? "" : shown.address();
         if (kafkaPortProperty().get()) {
             address.setText("localhost:" + ClusterSetup.KAFKA_PORT);
@@ -313,9 +334,10 @@ public final class ExercisePage extends BorderPane implements AutoCloseable {
             address.setText(live.isEmpty() ? "KAFKA_BOOTSTRAP_SERVERS" : live);
         }
         int hints = exercise.hints().size();
-        hint.setText(say("Hint %d of %d", Math.min(taskPane.shownHints() + 1, hints), hints));
-        hint.setDisable(taskPane.shownHints() == hints);
-        PanelParts.show(hint, hints > 0);
+        nextHint.set(
+                hints == 0
+                        ? ""
+                        : say("Hint %d of %d", Math.min(taskPane.shownHints() + 1, hints), hints));
     }
 
     private String summary() {

@@ -6,8 +6,8 @@ import dev.vitrine.classroom.exercise.ExerciseText;
 import dev.vitrine.classroom.exercise.TestResult;
 import dev.vitrine.classroom.exercise.Verdict;
 import dev.vitrine.lesson.Lesson.Chapter;
-import dev.vitrine.ui.panel.PanelIcon;
 import dev.vitrine.ui.panel.PanelParts;
+import dev.vitrine.ui.theme.PanelIcon;
 
 import javafx.css.PseudoClass;
 import javafx.scene.Node;

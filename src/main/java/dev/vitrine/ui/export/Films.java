@@ -69,8 +69,6 @@ public final class Films {
         this.model = model;
         this.stage = stage;
         bar = new FilmBar(time, this::film, this::share, this::stop);
-        time.onShare(bar::openForPage);
-        time.onFilm(bar::open);
     }
 
     public FilmBar bar() {

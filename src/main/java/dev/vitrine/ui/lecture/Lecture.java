@@ -3,6 +3,10 @@ package dev.vitrine.ui.lecture;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.picture.words.Votes;
+import dev.vitrine.ui.command.Command;
+import dev.vitrine.ui.command.CommandSet;
+import dev.vitrine.ui.command.KeyTable;
+import dev.vitrine.ui.command.Keys;
 import dev.vitrine.ui.draw.AutoInputs;
 import dev.vitrine.ui.model.AutoModel;
 import dev.vitrine.ui.model.LessonModel;
@@ -29,7 +33,7 @@ import java.time.ZoneId;
 /// ```text
 /// off ── F5, or the button ──► on: full screen, speaker's window, keys of a clicker ── Esc ──► off
 /// ```
-public final class Lecture implements LectureKeys.Actions, AutoCloseable {
+public final class Lecture implements AutoCloseable {
     /// The main window's operations that a lecture uses.
     public interface Room {
         /// Leaves a title page, or presses the main button. After the end of a lesson, starts the
@@ -60,8 +64,6 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         /// The node that the class sees.
         Node lesson();
 
-        void toggleKeys();
-
         /// @return whether a sheet covered the lesson and is now closed
         boolean closeSheet();
 
@@ -71,6 +73,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
     private final LessonModel model;
     private final Scene scene;
     private final Room room;
+    private final CommandSet commands;
     private final Clock clock;
     private final LectureCover cover;
     private final ObservableList<Rectangle2D> screens = FXCollections.observableArrayList();
@@ -79,7 +82,8 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
     private @Nullable LectureTime time;
 
     /// @param scene of the main window
-    public Lecture(LessonModel model, Scene scene, Room room) {
+    public Lecture(LessonModel model, Scene scene, Room room, CommandSet commands) {
+        this.commands = commands;
         this.model = model;
         this.scene = scene;
         this.room = room;
@@ -95,7 +99,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
                                                 .isNotEqualTo(AutoModel.State.PLAYING)),
                         this::end);
         scene.addEventFilter(MouseEvent.MOUSE_MOVED, event -> cover.offerExit(isOn()));
-        LectureKeys.install(scene, this);
+        bindCommands();
         model.titleProperty().subscribe((_, title) -> showTitle(isOn() && !title.isEmpty()));
         readScreens();
         Screen.getScreens().addListener(onScreens);
@@ -123,21 +127,23 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         return cover;
     }
 
-    @Override
     public boolean isOn() {
         return windows != null;
     }
 
     public void start() {
         if (model.phaseProperty().get() == Phase.IDLE) {
-            room.tell(say("Start a lesson first. F5 then shows it on the full screen."));
+            room.tell(
+                    say(
+                            "Start a lesson first. %s then shows it on the full screen.",
+                            Command.PRESENT.keyText()));
         } else if (isOn()) {
             fillScreens();
         } else if (scene.getWindow() instanceof Stage stage) {
             LectureTime begun = LectureTime.of(model, clock, time);
             time = begun;
             model.setLecture(true);
-            room.begin(LectureKeys.spoken());
+            room.begin(KeyTable.spoken());
             showTitle(model.isTalk() && model.isAtStart());
             cover.offerExit(true);
             windows = new LectureWindows(stage, screens, () -> speakerScene(begun));
@@ -150,7 +156,7 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
                         model, room.lesson(), begun, room.frozenProperty(), cover.darkProperty());
         Scene speaker = view.scene();
         AutoInputs.install(speaker, model);
-        LectureKeys.install(speaker, this);
+        Keys.install(speaker, commands, () -> false);
         return speaker;
     }
 
@@ -176,6 +182,32 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
 
     // ---- the speaker's keys --------------------------------------------------------------------
 
+    private void bindCommands() {
+        commands.on(Command.PRESENT)
+                .runs(this::start)
+                .when(() -> model.phaseProperty().get() != Phase.IDLE)
+                .explainsRefusal();
+        commands.on(Command.LECTURE_ON).runs(() -> move(room::goOn));
+        commands.on(Command.LECTURE_ENTER)
+                .runs(() -> {
+                    if (model.isTypingCount()) {
+                        typeNextCount();
+                    } else {
+                        move(room::goOn);
+                    }
+                });
+        commands.on(Command.LECTURE_BACK).runs(() -> move(room::goBack));
+        commands.on(Command.LECTURE_REPLAY).runs(() -> move(room::showAgain));
+        commands.on(Command.VOTE).runs(() -> vote(1)).onDigit(this::vote);
+        commands.on(Command.TYPE_VOTES).runs(this::typeNextCount);
+        commands.on(Command.TAKE_BACK_VOTE).runs(room::takeBackVote);
+        commands.on(Command.FREEZE).runs(this::toggleFreeze);
+        commands.on(Command.LECTURE_AUTO).runs(this::toggleAuto);
+        commands.on(Command.DARKEN).runs(this::toggleDark);
+        commands.on(Command.SWAP_SCREENS).runs(this::swapScreens);
+        commands.on(Command.LEAVE_LECTURE).runs(this::leave);
+    }
+
     /// On a dark screen the key only makes it light again, so that the class misses no step.
     private void move(Runnable command) {
         if (cover.darkProperty().get()) {
@@ -186,82 +218,47 @@ public final class Lecture implements LectureKeys.Actions, AutoCloseable {
         }
     }
 
-    @Override
-    public void goOn() {
-        move(room::goOn);
-    }
-
-    @Override
-    public void goBack() {
-        move(room::goBack);
-    }
-
-    @Override
-    public void showAgain() {
-        move(room::showAgain);
-    }
-
-    @Override
-    public void toggleDark() {
+    private void toggleDark() {
         cover.setDark(!cover.darkProperty().get());
     }
 
-    @Override
-    public void toggleFreeze() {
+    private void toggleFreeze() {
         room.frozenProperty().set(!room.frozenProperty().get());
     }
 
-    @Override
-    public void toggleAuto() {
+    private void toggleAuto() {
         endDarkness();
         model.auto().toggle();
     }
 
-    @Override
-    public void fillScreens() {
+    private void fillScreens() {
         if (windows != null) {
             windows.arrange();
         }
     }
 
-    @Override
-    public void swapScreens() {
+    private void swapScreens() {
         if (windows != null) {
             windows.swap();
         }
     }
 
-    @Override
-    public void vote(int digit) {
+    private boolean vote(int digit) {
         if (!model.titles().isShown()) {
             room.vote(digit);
         }
+        return true;
     }
 
-    @Override
-    public void takeBackVote() {
-        room.takeBackVote();
-    }
-
-    @Override
-    public void typeNextCount() {
+    private void typeNextCount() {
         if (!model.titles().isShown()) {
             model.typeNextCount();
         }
     }
 
-    @Override
-    public boolean isTypingCount() {
-        return model.isTypingCount();
-    }
-
-    @Override
-    public void toggleKeys() {
-        room.toggleKeys();
-    }
-
-    @Override
-    public void leave() {
+    /// Closes the sheet that covers the lesson, or ends the typing of votes, or else ends the
+    /// lecture.
+    private void leave() {
         if (room.closeSheet()) {
             return;
         }

@@ -2,6 +2,7 @@ package dev.vitrine.ui.lecture;
 
 import static dev.vitrine.support.text.Texts.english;
 
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.theme.LiveText;
 
 import javafx.animation.PauseTransition;
@@ -44,7 +45,9 @@ final class LectureCover extends StackPane {
         setMargin(sign, new Insets(MARGIN));
         exit.setId("leave-lecture");
         exit.getStyleClass().add("v-second-button");
-        LiveText.setText(exit, english("Leave the lecture (Esc)"));
+        LiveText.keep(
+                exit.textProperty(),
+                () -> Command.LEAVE_LECTURE.withKey(Command.LEAVE_LECTURE.text()));
         exit.setFocusTraversable(false);
         exit.setVisible(false);
         exit.setOnAction(event -> leave.run());

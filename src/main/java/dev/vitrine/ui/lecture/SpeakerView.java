@@ -2,6 +2,7 @@ package dev.vitrine.ui.lecture;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.ui.command.KeyTable;
 import dev.vitrine.ui.draw.MenuClicks;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.theme.Fxml;
@@ -73,7 +74,7 @@ final class SpeakerView extends GridPane {
         this.dark = dark;
         this.picture = new SmallPicture(lesson);
         Fxml.load("speaker.fxml", this, Map.of("picture", picture));
-        LectureKeys.ROWS.forEach(this::addKey);
+        KeyTable.ofSpeaker().rows().forEach(this::addKey);
         for (Observable each :
                 List.of(
                         model.lessonProperty(),
@@ -115,10 +116,10 @@ final class SpeakerView extends GridPane {
         return scene;
     }
 
-    private void addKey(LectureKeys.Row row) {
-        Label key = new Label(say(row.keys()).replace("  ", ", "));
+    private void addKey(KeyTable.Row row) {
+        Label key = new Label(String.join(", ", row.keys()));
         key.setMinWidth(USE_PREF_SIZE);
-        Label does = new Label(say(row.does()));
+        Label does = new Label(row.does());
         does.setMinHeight(USE_PREF_SIZE);
         does.getStyleClass().add("v-speaker-muted");
         HBox line = new HBox(key, does);

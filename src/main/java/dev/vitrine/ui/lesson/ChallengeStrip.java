@@ -5,6 +5,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.KeptFocus;
 import dev.vitrine.ui.glossary.LinkedText;
@@ -167,7 +168,7 @@ final class ChallengeStrip extends Strip {
                     case FAILED, BROKEN -> say("Run the test again");
                     case PASSED -> say("Next: %s", next);
                 });
-        keyHint.setText(say("Space"));
+        keyHint.setText(Command.GO_ON.keyText());
         main.setDisable(state == State.STARTING || state == State.TESTING);
         main.setVisible(state != State.PASSED || !next.isEmpty());
         second.setText(

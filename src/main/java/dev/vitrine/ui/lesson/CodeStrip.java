@@ -3,6 +3,7 @@ package dev.vitrine.ui.lesson;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.CodeExample;
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.model.CodeModel;
 import dev.vitrine.ui.model.CodeText;
 import dev.vitrine.ui.model.LessonModel;
@@ -126,7 +127,7 @@ final class CodeStrip extends Strip {
         copy.setText(say("Copy"));
         save.setText(say("Save…"));
         main.setText(say("Continue"));
-        keyHint.setText(say("Space"));
+        keyHint.setText(Command.GO_ON.keyText());
         languages.getChildren().clear();
         for (CodeExample each : code.pageProperty().get().examples()) {
             ToggleButton button = new ToggleButton(CodeText.title(each.kind()));

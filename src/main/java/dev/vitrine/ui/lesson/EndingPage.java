@@ -4,6 +4,7 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.Ending;
@@ -139,7 +140,7 @@ final class EndingPage extends VBox {
             fill(ending, handIn);
         }
         next.setText(say("Next: %s", model.nextProperty().get()));
-        keyHint.setText(say("Space"));
+        keyHint.setText(Command.GO_ON.keyText());
         next.setVisible(!model.nextProperty().get().isEmpty());
         getChildren()
                 .setAll(isInSidebar ? List.of(text, handIn) : List.of(scrolled(), buttons(handIn)));

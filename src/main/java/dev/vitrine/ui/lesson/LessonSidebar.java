@@ -8,9 +8,9 @@ import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.panel.PanelIcon;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PanelStyles;
+import dev.vitrine.ui.theme.PanelIcon;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.beans.Observable;

@@ -8,6 +8,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Turn;
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.console.StepOutput;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.KeptFocus;
@@ -450,7 +451,7 @@ final class LessonStrip extends Strip {
                 || !model.explanationProperty().get().isEmpty()) {
             return List.of();
         } else if (turn != null) {
-            String hint = say("Or press Space, and it is done for you.");
+            String hint = say("Or press %s, and it is done for you.", Command.GO_ON.keyText());
             return isAuto() ? List.of() : List.of(line(hint, LessonStyles.HINT, "or-space"));
         } else if (asked != null && asked.waits() && isAuto()) {
             return asked.choices().isEmpty() ? List.of() : List.of(answers(asked.with(null)));
@@ -559,7 +560,7 @@ final class LessonStrip extends Strip {
             main.setDisable(false);
         } else {
             main.setText(say(goesToNextPhase() ? english("Next phase") : words));
-            keyHint.setText(say("Space"));
+            keyHint.setText(Command.GO_ON.keyText());
             main.setDisable(prompt == Prompt.NONE && !isAnswered && !goesToNextPhase());
         }
         boolean isKnown = welcome == null || !welcome.next().isEmpty();

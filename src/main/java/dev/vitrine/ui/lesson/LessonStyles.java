@@ -5,7 +5,6 @@ import java.util.List;
 
 /// Style classes of `lesson.css`.
 public final class LessonStyles {
-    static final String HEADER = "v-lesson-header";
     static final String SIDEBAR = "v-lesson-sidebar";
     static final String STRIP = "v-lesson-strip";
     static final String STEP_STRIP = "v-step-strip";

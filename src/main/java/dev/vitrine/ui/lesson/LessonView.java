@@ -9,8 +9,10 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.playback.PhaseList;
+import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.draw.DrawingView;
@@ -25,12 +27,14 @@ import dev.vitrine.ui.view.View;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
+import javafx.beans.binding.DoubleBinding;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.DoubleProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
-import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -47,10 +51,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// The layout of the window during a lesson: a header, the stage, and one strip below it.
+/// The layout of the window during a lesson: the stage, and one strip below it.
 ///
 /// ```text
-/// ‹ Lessons   title   ▬▬▬▬▬▬   ½ speed   Checks   Explore freely
 ///                    the stage
 /// sentence, question
 /// ‹ Back   answers, or Show that again ───●                the button
@@ -139,9 +142,6 @@ public final class LessonView extends BorderPane {
 
         void start(Path lesson);
 
-        /// Shows the page of the course.
-        void showLessons();
-
         /// Shows the causes of the episode or the news that is shown.
         void explainCause();
 
@@ -151,21 +151,11 @@ public final class LessonView extends BorderPane {
         /// Shows the causes of the state of the subject that the step has selected.
         void showWhy();
 
-        /// Shows the lesson to a class.
-        void present();
-
-        /// Whether the lesson is the user's own.
-        boolean canEdit();
-
-        void edit();
-
         /// Opens the sheet that varies a setting of the lesson.
         void measure();
 
         /// Shows the same cluster with all panels.
         void explore();
-
-        void setHalfSpeed(boolean chosen);
 
         /// Changes a setting of a challenge.
         void change(ChangeableSetting setting, String value);
@@ -196,7 +186,13 @@ public final class LessonView extends BorderPane {
     }
 
     private final LessonModel model;
-    private final LessonHeader header;
+    private final Actions actions;
+    private final BooleanProperty showsChecks = new SimpleBooleanProperty();
+    private final DoubleProperty barsHeight = new SimpleDoubleProperty();
+
+    /// The height of the window, of which the strips take a share.
+    private final DoubleBinding whole = heightProperty().add(barsHeight);
+
     private final GlossaryPanel glossary;
     private final LessonStrip strip;
     private final TrialStrip trial;
@@ -231,7 +227,7 @@ public final class LessonView extends BorderPane {
         this.model = model;
         this.glossary = glossary;
         this.phases = phases;
-        this.header = new LessonHeader(model, actions);
+        this.actions = actions;
         this.strip = new LessonStrip(model, glossary, actions, false);
         this.trial = new TrialStrip(model, glossary, actions);
         this.code = new CodeStrip(model, actions);
@@ -256,7 +252,7 @@ public final class LessonView extends BorderPane {
         ChecksBox checks = new ChecksBox(model);
         checks.visibleProperty()
                 .bind(
-                        Bindings.and(header.checksProperty(), Bindings.not(model.lectureProperty()))
+                        Bindings.and(showsChecks, Bindings.not(model.lectureProperty()))
                                 .and(model.diagnosis().hiddenProperty().not()));
         StackPane middle = new StackPane(pictures);
 
@@ -271,7 +267,6 @@ public final class LessonView extends BorderPane {
         beside.getStyleClass().add("v-stage");
         middle.getStyleClass().add("v-stage");
         middle.setMinSize(0, 0);
-        header.wordsProperty().bindBidirectional(glossary.openProperty());
         glossary.openProperty()
                 .addListener((of, before, now) -> {
                     if (!now) {
@@ -279,7 +274,6 @@ public final class LessonView extends BorderPane {
                     }
                 });
         setRight(beside);
-        setTop(header);
         BorderPane center = new BorderPane(covered.apply(middle));
         SettingChoices choices = new SettingChoices(model, actions::change);
         narrow.subscribe(isNarrow -> arrangeWidth(isNarrow, center, choices));
@@ -297,29 +291,29 @@ public final class LessonView extends BorderPane {
         strip.minHeightProperty()
                 .bind(
                         Bindings.createDoubleBinding(
-                                () -> Math.floor(getHeight() * stripShare(model, narrow.get())),
-                                heightProperty(),
+                                () -> Math.floor(whole.get() * stripShare(model, narrow.get())),
+                                whole,
                                 narrow,
                                 model.lessonProperty(),
                                 model.chapterProperty()));
         trial.minHeightProperty().bind(strip.minHeightProperty());
-        code.maxHeightProperty().bind(heightProperty().multiply(CODE_SHARE));
+        code.maxHeightProperty().bind(whole.multiply(CODE_SHARE));
         ending.minHeightProperty().bind(strip.minHeightProperty());
-        challenge.minHeightProperty().bind(heightProperty().multiply(CHALLENGE_SHARE));
+        challenge.minHeightProperty().bind(whole.multiply(CHALLENGE_SHARE));
         puzzle.minHeightProperty()
                 .bind(
                         Bindings.createDoubleBinding(
                                 () ->
                                         Math.floor(
-                                                getHeight()
+                                                whole.get()
                                                         * (narrow.get()
                                                                 ? ENDING_SHARE
                                                                 : CHALLENGE_SHARE)),
-                                heightProperty(),
+                                whole,
                                 narrow));
-        puzzle.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
-        challenge.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
-        ending.maxHeightProperty().bind(heightProperty().multiply(ENDING_SHARE));
+        puzzle.maxHeightProperty().bind(whole.multiply(ENDING_SHARE));
+        challenge.maxHeightProperty().bind(whole.multiply(ENDING_SHARE));
+        ending.maxHeightProperty().bind(whole.multiply(ENDING_SHARE));
     }
 
     @Override
@@ -342,11 +336,6 @@ public final class LessonView extends BorderPane {
                 });
     }
 
-    /// Whether the title of the lesson covers the view.
-    public BooleanProperty titleShownProperty() {
-        return title.visibleProperty();
-    }
-
     static double stripShare(LessonModel model, boolean isNarrow) {
         Lesson lesson = model.lessonProperty().get();
         if (lesson != null && lesson.diagnosis() != null) {
@@ -365,7 +354,6 @@ public final class LessonView extends BorderPane {
         if (isNarrow) {
             getStyleClass().add(LessonStyles.NARROW);
         }
-        header.setNarrow(isNarrow);
         List.of(strip, trial, code, challenge, puzzle).forEach(each -> each.stack(isNarrow));
         ending.stack(isNarrow);
         center.setRight(null);
@@ -383,9 +371,8 @@ public final class LessonView extends BorderPane {
         }
     }
 
-    /// A lecture has no header, and scales the drawings up so that the last row can read them.
+    /// A lecture scales the drawings up so that the last row can read them.
     private void arrangeLecture(boolean isLecture) {
-        setTop(isLecture ? null : header);
         getStyleClass().remove(LessonStyles.LECTURE);
         if (isLecture) {
             getStyleClass().add(LessonStyles.LECTURE);
@@ -424,23 +411,30 @@ public final class LessonView extends BorderPane {
         return Stream.iterate(owner, Objects::nonNull, Node::getParent).anyMatch(part::equals);
     }
 
+    public Actions actions() {
+        return actions;
+    }
+
+    /// Whether the student wants to see the facts of each step.
+    public BooleanProperty checksProperty() {
+        return showsChecks;
+    }
+
+    /// The height of the window's bars above this view.
+    public DoubleProperty barsHeightProperty() {
+        return barsHeight;
+    }
+
+    /// The plain text below the stage: the sentence, and the question if there is one.
+    public String sentence() {
+        Sentence spoken = model.spokenProperty().get();
+        ShownQuestion asked = model.questionProperty().get();
+        String said = spoken.text().isEmpty() ? model.narrationProperty().get() : spoken.text();
+        return (said + "\n" + (asked == null ? "" : asked.text())).strip();
+    }
+
     public GlossaryPanel glossary() {
         return glossary;
-    }
-
-    /// The menu of the languages, on the first screen.
-    public MenuButton language() {
-        return header.language();
-    }
-
-    /// The menu for appearance and help.
-    public MenuButton look() {
-        return header.look();
-    }
-
-    /// The lesson's own items in the menu for appearance and help.
-    public List<MenuItem> menuItems() {
-        return header.menuItems();
     }
 
     /// Shows a second picture of the cluster.
@@ -492,9 +486,8 @@ public final class LessonView extends BorderPane {
                 focusText();
             }
         }
-        double headerHeight = getTop() == null ? 0 : header.getHeight();
         boolean isAtEnd = ending.equals(getBottom()) || code.equals(getBottom());
-        stage.keepHeight(isAtEnd ? getHeight() - headerHeight - strip.getMinHeight() : 0);
+        stage.keepHeight(isAtEnd ? getHeight() - strip.getMinHeight() : 0);
         stage.setPrefHeight(pictures.getHeight() * (showsPicture ? STAGE_SHARE : 1));
         scaledPicture.setPrefHeight(pictures.getHeight() * (1 - STAGE_SHARE));
     }

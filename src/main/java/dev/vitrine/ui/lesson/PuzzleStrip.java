@@ -11,6 +11,7 @@ import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.glossary.KeptFocus;
 import dev.vitrine.ui.glossary.LinkedText;
@@ -266,7 +267,7 @@ final class PuzzleStrip extends Strip {
                             case FAILED, BROKEN -> say("Run the test again");
                             case PASSED -> say("Next lesson");
                         });
-        keyHint.setText(say("Space"));
+        keyHint.setText(Command.GO_ON.keyText());
         main.setVisible(
                 puzzle.isPreventing() ? state != State.PASSED || !next.isEmpty() : puzzle.isWon());
         main.setDisable(

@@ -2,6 +2,7 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.draw.SafeControls;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.LessonModel.Phase;
@@ -90,9 +91,9 @@ final class ReviewControls extends HBox {
 
     private void arrange() {
         back.setText("‹ " + say("Back"));
-        back.getTooltip().setText(say("Show the step before (Backspace)"));
+        back.getTooltip().setText(Command.STEP_BACK.withKey(Command.STEP_BACK.text()));
         again.setText(say("Show that again"));
-        again.getTooltip().setText(say("Replay this step (R)"));
+        again.getTooltip().setText(Command.REPLAY_STEP.withKey(Command.REPLAY_STEP.text()));
         slider.setAccessibleText(say("The moment of this step"));
         earlier.setText(say("Earlier step"));
         Phase phase = model.phaseProperty().get();
@@ -101,13 +102,12 @@ final class ReviewControls extends HBox {
         // The hidden controls keep their space, so that nothing moves under a click that pauses
         // Auto.
         setVisible(isManaged() && !model.auto().isPlaying());
-        boolean isHidden = model.diagnosis().isHidden();
-        boolean isFirst = (model.isAtFirstStep() && !model.isAfterVote()) || isHidden;
+        boolean isFirst = !model.hasStepBefore();
         if (isFirst) {
             releaseFocus(back);
         }
         back.setDisable(isFirst);
-        boolean isReplayable = model.review().replayableProperty().get() && !isHidden;
+        boolean isReplayable = model.canReplayStep();
         show(again, isReplayable);
         show(slider, isReplayable);
         show(earlier, model.review().earlierProperty().get());

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /// content is laid out, by a [StripGauge].
 public final class SmallScreen {
     /// In pixels, as the style sheet makes it.
-    private static final double HEADER_HEIGHT = 61;
+    private static final double BARS_HEIGHT = 64;
 
     /// The size of the screen in pixels: a small laptop, or a projector.
     public static final int WIDTH = 1_280;
@@ -61,7 +61,7 @@ public final class SmallScreen {
         boolean isLecture = model.lectureProperty().get();
         return StageRoom.of(
                 WIDTH - (isChallenge() ? SettingChoices.WIDTH : 0),
-                HEIGHT - (isLecture ? 0 : HEADER_HEIGHT) - stripHeight(),
+                HEIGHT - (isLecture ? 0 : BARS_HEIGHT) - stripHeight(),
                 hasSides,
                 LessonView.scaleMin(isLecture),
                 detail);

@@ -6,6 +6,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.picture.playback.Sentence;
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.TrialModel.Offer;
@@ -69,7 +70,7 @@ final class TrialStrip extends Strip {
     private void arrange() {
         Offer offer = model.trial().offerProperty().get();
         main.setText(say("Continue"));
-        keyHint.setText(say("Space"));
+        keyHint.setText(Command.GO_ON.keyText());
         controls.clear();
         for (Control each : offer.controls()) {
             int number = controls.size() + 1;

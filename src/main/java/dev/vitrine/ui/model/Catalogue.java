@@ -143,6 +143,11 @@ public record Catalogue(
             return chapter > 0 && !done;
         }
 
+        /// Whether the user has played any of the lesson.
+        public boolean isBegun() {
+            return done || chapter > 0 || step > 1;
+        }
+
         /// Combines two results and keeps the better one. The step stays.
         public Progress and(Progress later) {
             return new Progress(
@@ -168,9 +173,24 @@ public record Catalogue(
                 .filter(entry -> !entry.isExercise());
     }
 
+    /// All lessons and exercises, in order.
+    public List<Entry> entries() {
+        return parts.stream().flatMap(part -> part.lessons().stream()).toList();
+    }
+
     /// The files of all lessons and exercises, in order.
     public List<Path> files() {
-        return parts.stream().flatMap(part -> part.lessons().stream()).map(Entry::file).toList();
+        return entries().stream().map(Entry::file).toList();
+    }
+
+    /// The number of these lessons and exercises that are done.
+    public static int done(List<Entry> entries) {
+        return (int) entries.stream().filter(entry -> entry.progress().done()).count();
+    }
+
+    /// The lesson or exercise in this file.
+    public Optional<Entry> entryOf(Path file) {
+        return entries().stream().filter(entry -> entry.file().equals(file)).findFirst();
     }
 
     /// The lesson or exercise with this id.

@@ -138,7 +138,6 @@ public final class LessonModel {
     private final CodeModel code = new CodeModel(phase, trial);
     private final ChallengeModel challenge = new ChallengeModel();
     private final PuzzleModel puzzle = new PuzzleModel(challenge);
-    private final BooleanProperty halfSpeed = new SimpleBooleanProperty(this, "halfSpeed");
     private final AutoModel auto = new AutoModel();
     private final BooleanProperty lecture = new SimpleBooleanProperty(this, "lecture");
     private final ObjectProperty<@Nullable Lesson> lesson =
@@ -275,6 +274,20 @@ public final class LessonModel {
 
     public boolean isAtFirstStep() {
         return chapter.get() == 1 && step.get() == 1;
+    }
+
+    /// Whether the student has a goal, and no steps: in a challenge or a puzzle.
+    public boolean isTask() {
+        return challenge().challenge() != null || puzzle().isShown();
+    }
+
+    /// Whether there is a step or a vote before the shown one.
+    public boolean hasStepBefore() {
+        return !diagnosis.isHidden() && (!isAtFirstStep() || isAfterVote());
+    }
+
+    public boolean canReplayStep() {
+        return review().replayableProperty().get() && !diagnosis.isHidden();
     }
 
     /// Whether the lesson is at its first step, or has not reached a step yet.
@@ -581,11 +594,6 @@ public final class LessonModel {
 
     public ObjectProperty<@Nullable ShownQuestion> questionProperty() {
         return question;
-    }
-
-    /// Whether the cluster runs at half speed.
-    public BooleanProperty halfSpeedProperty() {
-        return halfSpeed;
     }
 
     public AutoModel auto() {

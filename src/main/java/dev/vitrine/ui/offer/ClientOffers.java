@@ -106,7 +106,7 @@ record ClientOffers(Offers offers, ClientView client) {
     private Offer replacing(String id, String text, Action before, Action next) {
         return Offer.of(id, text, Change.of(restarting(next), restarting(before)))
                 .noting(say("The client restarts for this."))
-                .unless(next.equals(before), say("That is the current value."))
+                .unlessPresent(next.equals(before), say("That is the current value."))
                 .unless(isInTransaction(), say("Commit or abort its transaction first."));
     }
 

@@ -144,7 +144,7 @@ record GroupOffers(Offers offers, GroupView group) {
                         "protocol-" + id,
                         text,
                         Change.of(restarting(changed, List.of()), restarting(own, List.of())))
-                .unless(changed.equals(own), say("The group has this protocol."))
+                .unlessPresent(changed.equals(own), say("The group has this protocol."))
                 .noting(
                         say(
                                 "Vitrine stops these consumers, and then starts them again: %s.",

@@ -16,7 +16,13 @@ import java.util.stream.Stream;
 /// @param id unique among the offers of the subject, and the same in each language
 /// @param refusal the reason why the offer is not possible now; empty if it is possible
 /// @param note information that the user should read first; may be empty
-public record Offer(String id, String text, String refusal, String note, Effect effect) {
+/// @param isPresent whether it would set the value that the subject has already
+public record Offer(
+        String id, String text, String refusal, String note, Effect effect, boolean isPresent) {
+    public Offer(String id, String text, String refusal, String note, Effect effect) {
+        this(id, text, refusal, note, effect, /* isPresent= */ false);
+    }
+
     /// The ids of the offers that buttons and keys run, too.
     public static final String KILL = "kill";
 
@@ -110,15 +116,20 @@ public record Offer(String id, String text, String refusal, String note, Effect 
 
     /// A copy that is refused with `why` if `isSo`. An earlier refusal takes precedence.
     Offer unless(boolean isSo, String why) {
-        return isSo && isPossible() ? new Offer(id, text, why, note, effect) : this;
+        return isSo && isPossible() ? new Offer(id, text, why, note, effect, isPresent) : this;
+    }
+
+    /// A copy that is the present value of a setting if `isSo`. It is refused, and a menu ticks it.
+    Offer unlessPresent(boolean isSo, String why) {
+        return isSo ? new Offer(id, text, unless(true, why).refusal, note, effect, true) : this;
     }
 
     Offer noting(String sentences) {
-        return new Offer(id, text, refusal, sentences, effect);
+        return new Offer(id, text, refusal, sentences, effect, isPresent);
     }
 
     Offer asking(String sentences) {
-        return new Offer(id, text, refusal, sentences, new Question(effect));
+        return new Offer(id, text, refusal, sentences, new Question(effect), isPresent);
     }
 
     public boolean isPossible() {

@@ -78,7 +78,8 @@ record PartitionOffers(Snapshot now, PartitionView partition) {
         Offer offer =
                 Offer.of(id, text, election(node))
                         .unless(!now.isUp(node), say("Broker %s is down.", node))
-                        .unless(partition.leader() == node, say("Broker %s is the leader.", node))
+                        .unlessPresent(
+                                partition.leader() == node, say("Broker %s is the leader.", node))
                         .unless(isMoving(partition), moving());
         return partition.isOffline()
                 ? offer.asking(

@@ -8,6 +8,7 @@ import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.CommandLines;
 import dev.vitrine.ui.model.PortOffer;
+import dev.vitrine.ui.theme.PanelIcon;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.scene.control.Label;

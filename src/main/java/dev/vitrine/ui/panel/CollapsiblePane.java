@@ -2,6 +2,8 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.support.text.Texts.english;
 
+import dev.vitrine.ui.theme.PanelIcon;
+
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Insets;

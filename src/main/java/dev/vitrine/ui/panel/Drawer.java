@@ -175,6 +175,10 @@ public final class Drawer extends BorderPane {
         return tabs.ids();
     }
 
+    public String titleOf(String id) {
+        return Objects.requireNonNull(titles.get(id), id).get();
+    }
+
     /// Opens a tab; an unknown id opens the events.
     public void open(String id) {
         String known = ids().contains(id) ? id : STORY;

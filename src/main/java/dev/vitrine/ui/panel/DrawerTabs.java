@@ -35,6 +35,7 @@ final class DrawerTabs extends HBox {
         this.onChosen = onChosen;
         getStyleClass().addAll("v-time", "v-tabs");
         setAlignment(Pos.CENTER_LEFT);
+        setSpacing(6);
         setMinWidth(USE_PREF_SIZE);
         more.setId("tab-more");
         more.setPopupSide(Side.TOP);

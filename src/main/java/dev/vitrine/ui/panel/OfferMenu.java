@@ -5,23 +5,29 @@ import dev.vitrine.ui.offer.Offer;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.application.Platform;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.CustomMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.Tooltip;
+import javafx.stage.PopupWindow.AnchorLocation;
 
 import java.util.List;
 
-/// A context menu with the offers of a subject. Its last lines explain the focused item. An
-/// impossible item is grey but can still get the focus, so that the menu can give the reason.
+/// A context menu with the offers of a subject. A note below it explains the focused item, so the
+/// menu is only as large as its entries. An impossible item is grey but can still get the focus, so
+/// that the note can give the reason.
 public final class OfferMenu extends ContextMenu {
+    private static final double NOTE_GAP = 4;
+
     private final OfferSource source;
     private final Subject subject;
     private final Node owner;
-    private final Label explanation = PanelParts.label("", "v-offer-note");
+    private final Tooltip note = new Tooltip();
 
     /// @param owner the node beside which an offer's form opens
     public OfferMenu(OfferSource source, Subject subject, Node owner) {
@@ -29,11 +35,31 @@ public final class OfferMenu extends ContextMenu {
         this.subject = subject;
         this.owner = owner;
         setId("offer");
-        explanation.setId("offer-note");
+        note.setId("offer-note");
+        note.getStyleClass().add("v-offer-note");
+        note.setConsumeAutoHidingEvents(false);
+        note.setHideOnEscape(false);
         getItems().add(line(PanelParts.label(source.offers().nameOf(subject), Styles.STRONG)));
         source.offers().of(subject).forEach(each -> getItems().add(item(each)));
-        getItems().addAll(new SeparatorMenuItem(), line(explanation));
         setOnShown(_ -> explain(getItems()));
+        setOnHiding(_ -> note.hide());
+    }
+
+    /// Shows the note below the menu, or above it at the lower edge of the screen.
+    private void showNote(String text) {
+        note.hide();
+        if (text.isEmpty() || !isShowing()) {
+            return;
+        }
+        note.setText(text);
+        note.setAnchorLocation(AnchorLocation.CONTENT_TOP_LEFT);
+        Node items = getSkin().getNode();
+        Bounds menu = items.localToScreen(items.getLayoutBounds());
+        note.show(getOwnerWindow(), menu.getMinX(), menu.getMaxY() + NOTE_GAP);
+        if (note.getAnchorY() < menu.getMaxY()) {
+            note.setAnchorLocation(AnchorLocation.CONTENT_BOTTOM_LEFT);
+            note.setAnchorY(menu.getMinY() - NOTE_GAP);
+        }
     }
 
     private static MenuItem line(Label text) {
@@ -52,14 +78,16 @@ public final class OfferMenu extends ContextMenu {
             menu.setOnShown(_ -> Platform.runLater(() -> explain(menu.getItems())));
             item = menu;
         } else {
-            item = new MenuItem();
+            CheckMenuItem value = new CheckMenuItem();
+            value.setSelected(true);
+            item = offer.isPresent() ? value : new MenuItem();
             item.setOnAction(_ -> source.run(subject, offer.id(), owner));
         }
         item.setMnemonicParsing(false);
         item.setText(offer.text());
         item.setId("offered-" + offer.id());
         item.setUserData(offer);
-        if (!offer.isPossible()) {
+        if (!offer.isPossible() && !offer.isPresent()) {
             item.getStyleClass().add("v-offer-refused");
         }
         return item;
@@ -69,11 +97,11 @@ public final class OfferMenu extends ContextMenu {
         for (MenuItem item : items) {
             Node node = item.getStyleableNode();
             if (node != null && item.getUserData() instanceof Offer offer) {
-                node.setAccessibleHelp(offer.refusal());
+                node.setAccessibleHelp(offer.isPossible() ? offer.note() : offer.refusal());
                 node.focusedProperty()
                         .subscribe(isFocused -> {
                             if (isFocused) {
-                                explanation.setText(source.explain(offer));
+                                showNote(source.explain(offer));
                             }
                         });
             }

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.panel;
 
 import dev.vitrine.ui.theme.LiveText;
+import dev.vitrine.ui.theme.PanelIcon;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.scene.Node;

@@ -10,9 +10,6 @@ public final class PanelStyles {
 
     public static final String SEPARATE = "v-separate";
 
-    /// An icon inside a button.
-    public static final String SIGN = "v-sign";
-
     /// A panel without a frame of its own inside another.
     public static final String QUIET = "v-quiet";
 

@@ -16,6 +16,7 @@ import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.Inspection.Table;
 import dev.vitrine.ui.theme.LiveText;
+import dev.vitrine.ui.theme.PanelIcon;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.animation.Animation;

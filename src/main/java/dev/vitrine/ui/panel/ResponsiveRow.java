@@ -1,5 +1,6 @@
 package dev.vitrine.ui.panel;
 
+import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.layout.HBox;
 
@@ -25,14 +26,21 @@ public class ResponsiveRow extends HBox {
         fit();
     }
 
-    /// Sets steps that each hide one part. The row is fitted again when the text of a part changes.
-    public final void hideInOrder(Labeled... parts) {
-        List<Consumer<Boolean>> hiding = new ArrayList<>();
+    /// Steps that each hide one part. Its row is fitted again when the text of a part changes.
+    public static List<Consumer<Boolean>> hiding(Labeled... parts) {
+        List<Consumer<Boolean>> steps = new ArrayList<>();
         for (Labeled part : parts) {
-            hiding.add(taken -> PanelParts.show(part, !taken));
-            part.textProperty().subscribe((_, _) -> fit());
+            steps.add(taken -> PanelParts.show(part, !taken));
+            part.textProperty().subscribe((_, _) -> fitAround(part));
         }
-        setSteps(hiding);
+        return steps;
+    }
+
+    /// Fits the row that has this node, if it is in one now.
+    public static void fitAround(Node child) {
+        if (child.getParent() instanceof ResponsiveRow row) {
+            row.fit();
+        }
     }
 
     /// Applies as few steps as the width requires.

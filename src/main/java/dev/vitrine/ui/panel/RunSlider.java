@@ -1,9 +1,9 @@
 package dev.vitrine.ui.panel;
 
-import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.draw.SafeControls;
 import dev.vitrine.ui.theme.LiveText;
 
@@ -17,7 +17,6 @@ import java.util.List;
 
 /// The slider for the moments of a run. It marks forks, problems and news.
 public final class RunSlider extends Region {
-    private static final String WORDS = english("Go to any moment of this run (Shift ← →)");
     private static final double MARK_WIDTH = 9;
     private static final double MARK_HEIGHT = 20;
 
@@ -68,7 +67,7 @@ public final class RunSlider extends Region {
 
     public RunSlider() {
         slider.setTooltip(tip);
-        LiveText.keep(tip.textProperty(), () -> say(WORDS));
+        LiveText.keep(tip.textProperty(), RunSlider::purpose);
         getChildren().add(slider);
     }
 
@@ -100,7 +99,7 @@ public final class RunSlider extends Region {
             troubles = wrong;
             signs.clear();
             bars.clear();
-            StringBuilder words = new StringBuilder(say(WORDS));
+            StringBuilder words = new StringBuilder(purpose());
             for (Mark mark : marks) {
                 signs.add(sign(mark));
                 words.append('\n')
@@ -198,5 +197,11 @@ public final class RunSlider extends Region {
     @Override
     protected double computePrefHeight(double width) {
         return slider.prefHeight(width);
+    }
+
+    private static String purpose() {
+        return say(
+                "Go to any moment of this run (%s, %s)",
+                Command.EARLIER.keyText(), Command.LATER.keyText());
     }
 }

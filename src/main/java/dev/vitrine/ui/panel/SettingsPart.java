@@ -10,6 +10,7 @@ import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.model.NumberInput;
 import dev.vitrine.ui.model.SettingRows;
 import dev.vitrine.ui.theme.Fxml;
+import dev.vitrine.ui.theme.PanelIcon;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.fxml.FXML;

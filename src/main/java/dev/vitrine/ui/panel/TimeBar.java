@@ -3,28 +3,28 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.model.fault.TimeCommand.Goal;
 import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.ui.command.Command;
+import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.draw.DoubleClicks;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.LiveText;
+import dev.vitrine.ui.theme.PanelIcon;
 
 import javafx.fxml.FXML;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
 import javafx.scene.control.Slider;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongConsumer;
 
 /// The time bar: pause, step, speed, and the shown moment of the run.
 ///
@@ -43,43 +43,8 @@ public final class TimeBar extends HBox {
     /// A picture that is less late than this counts as the present.
     private static final long BEHIND_MS_MIN = 1_000;
 
-    /// The speeds that can be chosen, as real seconds per second of the cluster.
-    private static final List<Integer> SLOWDOWNS = List.of(1, 2, 5, 10, 20, 50, 100, 1_000);
-
     private static final double SPAN_HEIGHT = 3;
     private static final double SPAN_GAP = 4;
-
-    /// Callbacks for the bar's controls.
-    public interface Actions {
-        /// Pauses or resumes the cluster. In the past it plays the recording, or stops that.
-        void togglePause();
-
-        void step();
-
-        void runTo(Goal goal);
-
-        void slowDownTo(int slowdown);
-
-        /// Shows a moment of the past.
-        void goTo(long ms);
-
-        void goLive();
-
-        /// Forks the run at the shown moment.
-        void fork();
-
-        /// Shows another run by its number.
-        void look(int run);
-
-        /// Saves the run so far.
-        void save();
-
-        /// Opens a run from a file.
-        void open();
-
-        /// Exports the run's events as JSON lines.
-        void exportEvents();
-    }
 
     /// A run that can be shown.
     public record Run(int number, String text, boolean isShown) {}
@@ -115,7 +80,6 @@ public final class TimeBar extends HBox {
     @FXML private HBox ofNow;
     @FXML private Button pause;
     @FXML private Button step;
-    @FXML private Menu goals;
     @FXML private MenuButton pace;
 
     @FXML private HBox ofThen;
@@ -124,14 +88,6 @@ public final class TimeBar extends HBox {
     @FXML private Button fork;
     @FXML private RunSlider moments;
     @FXML private Label state;
-    @FXML private RunMenu run;
-    @FXML private MenuItem sides;
-    @FXML private MenuItem saveActions;
-    @FXML private MenuItem save;
-    @FXML private MenuItem open;
-    @FXML private MenuItem events;
-    @FXML private MenuItem film;
-    @FXML private MenuItem share;
 
     /// The shown moment.
     @FXML private Text clock;
@@ -139,7 +95,7 @@ public final class TimeBar extends HBox {
     /// Marks a span below the slider.
     @FXML private Region span;
 
-    private final Actions actions;
+    private final LongConsumer goTo;
     private final Slider slider;
     private State shown =
             new State(
@@ -153,51 +109,22 @@ public final class TimeBar extends HBox {
     /// input.
     private boolean following;
 
-    public TimeBar(Actions actions) {
-        this.actions = actions;
+    /// @param goTo shows a moment of the past
+    public TimeBar(CommandSet commands, LongConsumer goTo) {
+        this.goTo = goTo;
         Fxml.load("time-bar.fxml", this);
         slider = moments.slider();
-        pause.setOnAction(event -> actions.togglePause());
-        play.setOnAction(event -> actions.togglePause());
-
-        DoubleClicks.countBoth(step);
-        step.setOnAction(event -> actions.step());
-        live.setOnAction(event -> actions.goLive());
-        fork.setOnAction(event -> actions.fork());
-        save.setOnAction(event -> actions.save());
-        open.setOnAction(event -> actions.open());
-        events.setOnAction(event -> actions.exportEvents());
+        commands.attach(Command.PAUSE, pause);
+        commands.attach(Command.PAUSE, play).setId("time-play");
+        commands.attach(Command.SPEED, pace);
+        DoubleClicks.countBoth(commands.attach(Command.STEP, step));
+        commands.attach(Command.GO_LIVE, live);
+        commands.attach(Command.FORK, fork);
         widthProperty()
                 .map(width -> width.doubleValue() >= WHOLE_FROM)
                 .subscribe(isWide -> PanelParts.show(state, isWide));
-        goals();
-        pace();
         slider();
         showPlaying(false);
-    }
-
-    /// The menu items that apply to the whole run.
-    public List<MenuItem> runItems() {
-        return List.of(saveActions, sides, run);
-    }
-
-    /// @param form lets the user choose a span to export as pictures
-    public void onFilm(Runnable form) {
-        film.setOnAction(event -> form.run());
-    }
-
-    public void onShare(Runnable form) {
-        share.setOnAction(event -> form.run());
-    }
-
-    /// @param form asks how two clusters differ
-    public void onSides(Runnable form) {
-        sides.setOnAction(event -> form.run());
-    }
-
-    /// @param save saves the user's actions as a lesson
-    public void onSaveActions(Runnable save) {
-        saveActions.setOnAction(event -> save.run());
     }
 
     void onAnotherRun(Runnable listener) {
@@ -233,36 +160,7 @@ public final class TimeBar extends HBox {
         }
     }
 
-    private void goals() {
-        for (Goal goal : Goal.values()) {
-            MenuItem item = new MenuItem();
-            LiveText.keep(item.textProperty(), () -> text(goal));
-            item.setId("time-to-" + goal.name().toLowerCase(Locale.ROOT));
-            item.setOnAction(event -> actions.runTo(goal));
-            goals.getItems().add(item);
-        }
-    }
-
-    private static String text(Goal goal) {
-        return switch (goal) {
-            case ELECTION -> say("Next election");
-            case IN_SYNC -> say("Next change of in-sync replicas");
-            case REBALANCE -> say("Next rebalance");
-            case PRODUCE -> say("Next Produce request");
-        };
-    }
-
-    private void pace() {
-        for (int slowdown : SLOWDOWNS) {
-            MenuItem item = new MenuItem(speed(slowdown));
-            item.setId("time-pace-" + slowdown);
-            item.setOnAction(event -> actions.slowDownTo(slowdown));
-            pace.getItems().add(item);
-        }
-        pace.getItems().add(goals);
-    }
-
-    private static String speed(int slowdown) {
+    public static String speed(int slowdown) {
         return slowdown == 1 ? say("Normal speed") : say("1/%s speed", slowdown);
     }
 
@@ -275,7 +173,7 @@ public final class TimeBar extends HBox {
                     if (!following) {
                         long first = shown.firstMs();
                         double length = Math.max(1, shown.lastMs() - first);
-                        actions.goTo(first + Math.round(now.doubleValue() * length));
+                        goTo.accept(first + Math.round(now.doubleValue() * length));
                     }
                 });
     }
@@ -300,9 +198,6 @@ public final class TimeBar extends HBox {
         showState(now);
         boolean exactly = now.past() || now.paused();
         write(clock, NumberFormats.minutes(now.shownMs() - now.firstMs(), exactly ? 1 : 0));
-        if (!now.runs().equals(shown.runs()) || now.full() != shown.full()) {
-            run.show(now.runs(), now.full(), actions::look);
-        }
         moments.show(now.marks(), now.troubles(), now.news(), now.firstMs(), now.lastMs());
         follow(now);
         boolean another = now.firstMs() != shown.firstMs();
@@ -333,12 +228,9 @@ public final class TimeBar extends HBox {
 
     /// Updates the texts that contain values, after a change of language.
     public void renew() {
-        pace.getItems().clear();
-        pace();
         pace.setText(speed(shown.slowdown()));
         showPaused(shown.paused());
         showPlaying(shown.playing());
-        run.show(shown.runs(), shown.full(), actions::look);
     }
 
     private static void write(Text place, String words) {
@@ -351,14 +243,13 @@ public final class TimeBar extends HBox {
         String words = say(paused ? "Resume time" : "Pause time");
         pause.setGraphic((paused ? PanelIcon.PLAY : PanelIcon.PAUSE).node());
         pause.setAccessibleText(words);
-        pause.setTooltip(new Tooltip(say("%s (Space)", words)));
-        step.setTooltip(new Tooltip(say("Do one step (.)")));
+        pause.getTooltip().setText(Command.PAUSE.withKey(words));
     }
 
     private void showPlaying(boolean isPlaying) {
         play.setGraphic((isPlaying ? PanelIcon.PAUSE : PanelIcon.PLAY).node());
         play.setText(say(isPlaying ? "Pause" : "Play"));
-        play.setTooltip(new Tooltip(say("Play the past from here, or stop (Space)")));
+        play.getTooltip().setText(Command.PAUSE.withKey(say("Play the past from here, or stop")));
     }
 
     private void follow(State now) {
@@ -371,9 +262,8 @@ public final class TimeBar extends HBox {
         following = false;
     }
 
-    /// Hides the controls that pause, fork or repeat the run, if the cluster is only watched.
+    /// Hides the controls that pause or fork the run, if the cluster is only watched.
     public void setWatched(boolean isWatched) {
         List.of(pause, pace, fork).forEach(each -> PanelParts.show(each, !isWatched));
-        List.of(sides, saveActions).forEach(each -> each.setVisible(!isWatched));
     }
 }

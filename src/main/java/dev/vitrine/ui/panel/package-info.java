@@ -5,9 +5,9 @@
 ///
 /// 1. [InspectorPanel] shows the selected item, with [ActionButtons], [SettingsPart] and
 ///    [RecordsPart].
-/// 2. [TimeBar] controls time and the shown moment, with [RunSlider] and [RunMenu].
+/// 2. [TimeBar] controls time and the shown moment, with [RunSlider].
 /// 3. [Drawer] has the tabs below the stage; its first one is the [ActivityPanel].
 /// 4. [AddPopovers] and [FaultForms] open forms, which are an [AddForm] in a [Popover].
 /// 5. A sheet is a page over the window, such as [KeysSheet] and [AboutSheet].
-/// 6. [PanelParts], [PanelStyles] and [PanelIcon] are shared by all of them.
+/// 6. [PanelParts] and [PanelStyles] are shared by all of them.
 package dev.vitrine.ui.panel;

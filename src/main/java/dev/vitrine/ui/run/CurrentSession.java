@@ -112,6 +112,15 @@ public final class CurrentSession {
         ready().ifPresentOrElse(then, () -> notifications.error(rejection()));
     }
 
+    /// Whether the session accepts commands now.
+    public boolean isReady() {
+        return ready().isPresent();
+    }
+
+    public boolean canUndo() {
+        return isReady() && !undo.newestProperty().get().equals(Undo.Newest.NONE);
+    }
+
     private Optional<Session> ready() {
         return controls().filter(now -> !now.isReplaying() && guard.get().isEmpty());
     }

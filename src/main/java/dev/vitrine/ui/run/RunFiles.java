@@ -31,23 +31,19 @@ public final class RunFiles {
     private final FilePrompt files;
     private final Commands commands;
     private final Notifications notifications;
-    private final Consumer<Runnable> beforeEnd;
     private final Consumer<Recording> opened;
 
-    /// @param beforeEnd runs its argument if the running cluster may end
     /// @param opened receives a run that was opened
     public RunFiles(
             TimeTravel travel,
             FilePrompt files,
             Commands commands,
             Notifications notifications,
-            Consumer<Runnable> beforeEnd,
             Consumer<Recording> opened) {
         this.travel = travel;
         this.files = files;
         this.commands = commands;
         this.notifications = notifications;
-        this.beforeEnd = beforeEnd;
         this.opened = opened;
     }
 
@@ -81,13 +77,6 @@ public final class RunFiles {
                         notifications.info(say("Saved: %s", file));
                     },
                     notifications::failed);
-        }
-    }
-
-    public void open() {
-        Path from = files.toRead(RUNS);
-        if (from != null) {
-            beforeEnd.accept(() -> open(from, () -> {}));
         }
     }
 

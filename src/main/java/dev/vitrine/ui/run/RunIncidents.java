@@ -113,6 +113,10 @@ public final class RunIncidents {
         }
     }
 
+    public boolean hasNext(int step) {
+        return next(step) != null;
+    }
+
     private @Nullable Incident next(int step) {
         long shownMs = travel.pastMs().orElse(Long.MAX_VALUE);
         List<Incident> inOrder = step < 0 ? known.reversed() : known;

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.run;
 
+import static dev.vitrine.support.text.Texts.say;
+
 import dev.vitrine.ui.model.Futures;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -39,6 +41,11 @@ public final class Undo {
     /// The name of the newest action, and whether anything undoes it.
     public record Newest(String name, boolean canBeUndone) {
         public static final Newest NONE = new Newest("", false);
+
+        /// The name of the command that undoes it.
+        public String text() {
+            return equals(NONE) ? say("Undo") : say(canBeUndone ? "Undo: %s" : "No undo: %s", name);
+        }
     }
 
     private static final class Entry {

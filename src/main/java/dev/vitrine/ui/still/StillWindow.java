@@ -67,7 +67,7 @@ final class StillWindow implements AutoCloseable {
         preferences.open("left", true);
         Texts.use(library.phrases());
         window = new VitrineWindow(StartOptions.ofFreePlay(0), preferences, library);
-
+        window.showButtonsAsInARun();
         panels = format.layout() == LessonScreenshots.Layout.EXPLORE ? window.stillPanels() : null;
         options = PictureText.optionsOf(library.language(), format.layout());
         model().glossaryProperty().set(library.glossary());

@@ -5,7 +5,7 @@ public final class Styles {
     private Styles() {}
 
     /// The bar at the top.
-    public static final String TOP_BAR = "v-top-bar";
+    public static final String TOOLBAR = "v-toolbar";
 
     /// The bar at the bottom: transport and timeline.
     public static final String BOTTOM_BAR = "v-bottom-bar";
@@ -38,4 +38,7 @@ public final class Styles {
 
     /// A button that is only an icon or a letter.
     public static final String ICON = "v-icon";
+
+    /// An icon inside a button.
+    public static final String SIGN = "v-sign";
 }

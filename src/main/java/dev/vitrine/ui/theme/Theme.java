@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 
 /// The two themes of the window.
 public enum Theme {
@@ -23,6 +24,7 @@ public enum Theme {
     LIGHT("light.css", 0.42);
 
     private static final String COMMON_SHEET = "vitrine.css";
+    private static final String CONTROLS_SHEET = "controls.css";
 
     private final String sheet;
 
@@ -57,7 +59,10 @@ public enum Theme {
     /// application's theme.
     public void paint(Scene scene) {
         scene.getStylesheets()
-                .setAll(url(sheet).toExternalForm(), url(COMMON_SHEET).toExternalForm());
+                .setAll(
+                        Stream.of(sheet, COMMON_SHEET, CONTROLS_SHEET)
+                                .map(each -> url(each).toExternalForm())
+                                .toList());
         scene.setFill(fx(palette.color(Colour.STAGE)));
     }
 

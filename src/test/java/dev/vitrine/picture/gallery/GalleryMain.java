@@ -50,7 +50,7 @@ public final class GalleryMain extends Application {
         stage.setOnAction(action -> words.setText(action.text()));
         Button other = new Button("Light or dark");
         HBox top = new HBox(other, words);
-        top.getStyleClass().add(Styles.TOP_BAR);
+        top.getStyleClass().add(Styles.TOOLBAR);
         BorderPane root = new BorderPane(stage, top, null, null, list);
         Scene scene = new Scene(root, WIDTH, HEIGHT);
         other.setOnAction(event -> {

@@ -2,14 +2,16 @@ package dev.vitrine.ui.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.cluster.live.OperatingSystem;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.lesson.file.Course;
 import dev.vitrine.lesson.file.CourseQuestion;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.search.SearchIndex;
 import dev.vitrine.picture.CardPicture;
+import dev.vitrine.support.text.Language;
+import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.PictureRecorder;
 import dev.vitrine.ui.course.CardPictures;
@@ -30,10 +32,13 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 
@@ -44,7 +49,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -52,117 +56,51 @@ import java.util.stream.IntStream;
 final class CoursePageTest {
     private static final Path RUNS = Path.of("scenarios/pictures");
 
-    private static final boolean IS_MAC = OperatingSystem.current() == OperatingSystem.MAC;
-
     private final List<String> asked = new ArrayList<>();
     private final List<String> read = new ArrayList<>();
     private final LessonModel model = new LessonModel();
     private final ObjectProperty<@Nullable Catalogue> all = new SimpleObjectProperty<>(catalogue());
     private final ObjectProperty<@Nullable Path> chosen = new SimpleObjectProperty<>();
+    private boolean isTeachersCourse;
 
-    /// All lessons except `join` have a picture.
-    private final class Actions implements CoursePage.Actions {
-        @Override
-        public boolean canEdit(Path lesson) {
-            return false;
+    private LessonAccess access() {
+        return new LessonAccess(
+                lesson -> asked.add("go on " + lesson),
+                (lesson, chapter, step) ->
+                        asked.add("start " + lesson + " at " + chapter + "." + step),
+                lesson -> asked.add("copy " + lesson),
+                _ -> false,
+                _ -> {},
+                () -> isTeachersCourse,
+                then -> then.accept(searchIndex()),
+                () ->
+                        List.of(
+                                new AnswerSheet.Entry("first", "1.1", "Who?", "Ann", true),
+                                new AnswerSheet.Entry("first", "1.2", "Where?", "0", false),
+                                new AnswerSheet.Entry("kill", "1.1", "Who?", "Ben", true)),
+                CoursePageTest::hasPicture,
+                (lesson, _, then) -> readPicture(lesson, then));
+    }
+
+    private SearchIndex<Path> searchIndex() {
+        SearchIndex<Path> index = new SearchIndex<>();
+        for (Entry each : all.get().entries()) {
+            index.add(each.file(), each.title(), 2);
+            each.tags().forEach(tag -> index.add(each.file(), tag, 1));
         }
+        return index;
+    }
 
-        @Override
-        public void edit(Path lesson) {}
+    private static boolean hasPicture(Path lesson) {
+        return !Catalogue.idOf(lesson).equals("join");
+    }
 
-        @Override
-        public void start(Path lesson) {
-            asked.add("start " + lesson);
-        }
-
-        @Override
-        public void startAt(Path lesson, int chapter, int step) {
-            asked.add("start " + lesson + " at " + chapter + "." + step);
-        }
-
-        @Override
-        public void openPlan(LessonLibrary plan) {
-            asked.add("plan " + plan.courseId());
-        }
-
-        @Override
-        public void goOn(Path lesson) {
-            asked.add("go on " + lesson);
-        }
-
-        @Override
-        public void index(Consumer<SearchIndex<Path>> then) {
-            SearchIndex<Path> index = new SearchIndex<>();
-            for (Part part : all.get().parts()) {
-                for (Entry each : part.lessons()) {
-                    index.add(each.file(), each.title(), 2);
-                    each.tags().forEach(tag -> index.add(each.file(), tag, 1));
-                }
-            }
-            then.accept(index);
-        }
-
-        @Override
-        public void open() {
-            asked.add("open");
-        }
-
-        @Override
-        public void openCourse() {
-            asked.add("open course");
-        }
-
-        @Override
-        public boolean isOwnCourse() {
-            return false;
-        }
-
-        @Override
-        public void closeCourse() {
-            asked.add("close course");
-        }
-
-        @Override
-        public void copy(Path lesson) {
-            asked.add("copy " + lesson);
-        }
-
-        @Override
-        public void create() {
-            asked.add("create");
-        }
-
-        @Override
-        public void close() {
-            asked.add("close");
-        }
-
-        @Override
-        public void explore() {
-            asked.add("explore");
-        }
-
-        @Override
-        public List<AnswerSheet.Entry> answers() {
-            return List.of(
-                    new AnswerSheet.Entry("first", "1.1", "Who?", "Ann", true),
-                    new AnswerSheet.Entry("first", "1.2", "Where?", "0", false),
-                    new AnswerSheet.Entry("kill", "1.1", "Who?", "Ben", true));
-        }
-
-        @Override
-        public boolean hasPicture(Path lesson) {
-            return !Catalogue.idOf(lesson).equals("join");
-        }
-
-        @Override
-        public void readPicture(Path lesson, BooleanSupplier isWanted, Consumer<CardPicture> then) {
-            read.add(Catalogue.idOf(lesson));
-            if (hasPicture(lesson)) {
-                Lesson first = LessonReader.read(Path.of("scenarios/first-record.json"));
-                PictureRecorder.in(RUNS)
-                        .read("log", stage -> then.accept(CardPictures.of(first, stage)));
-            }
+    private void readPicture(Path lesson, Consumer<CardPicture> then) {
+        read.add(Catalogue.idOf(lesson));
+        if (hasPicture(lesson)) {
+            Lesson first = LessonReader.read(Path.of("scenarios/first-record.json"));
+            PictureRecorder.in(RUNS)
+                    .read("log", stage -> then.accept(CardPictures.of(first, stage)));
         }
     }
 
@@ -211,20 +149,46 @@ final class CoursePageTest {
         return new Catalogue(List.of(new Part("Your own", "", lessons)));
     }
 
-    /// Runs a test on a page that has room for two rows of four cards.
+    /// Ten parts with eight lessons each. The lesson `p2n5` is in the part `Part 2`.
+    private static Catalogue tenParts() {
+        return new Catalogue(IntStream.range(0, 10).mapToObj(CoursePageTest::part).toList());
+    }
+
+    private static Part part(int number) {
+        return new Part(
+                "Part " + number,
+                "",
+                IntStream.range(0, 8)
+                        .mapToObj(i -> entry("p" + number + "n" + i, "A", Progress.NONE))
+                        .toList());
+    }
+
+    /// Runs a test on a page that has room for two rows of four cards, and none for the index.
     private void onPage(Consumer<CoursePage> test) {
+        onPage(880, 700, test);
+    }
+
+    private void onPage(int width, int height, Consumer<CoursePage> test) {
         Fx.on(() -> {
             GlossaryPanel glossary = new GlossaryPanel(model, all, (_, _) -> {}, _ -> {});
             CoursePage page =
-                    new CoursePage(model, all, chosen, glossary, new Actions(), node -> node);
-            Scene scene = new Scene(page, 880, 620);
+                    new CoursePage(
+                            model,
+                            all,
+                            chosen,
+                            access(),
+                            glossary,
+                            () -> new Label("The form"),
+                            node -> node);
+            BorderPane root = new BorderPane(page);
+            root.setTop(new HBox(page.tools().toArray(Node[]::new)));
+            Scene scene = new Scene(root, width, height);
             Theme.DARK.applyTo(scene);
             scene.getStylesheets().addAll(PanelStyles.sheet(), LessonStyles.sheet());
             Stage stage = new Stage();
             stage.setScene(scene);
             stage.show();
             try {
-                page.offerHandIn(Label::new);
                 page.enter();
                 settle(page);
                 test.accept(page);
@@ -236,13 +200,27 @@ final class CoursePageTest {
     }
 
     private static void settle(CoursePage page) {
-        page.applyCss();
-        page.layout();
+        page.getScene().getRoot().applyCss();
+        page.getScene().getRoot().layout();
     }
 
     private static Node node(CoursePage page, String id) {
         settle(page);
-        return Objects.requireNonNull(page.lookup(id), id);
+        return Objects.requireNonNull(page.getScene().lookup(id), id);
+    }
+
+    private static String text(CoursePage page, String id) {
+        return ((Labeled) node(page, id)).getText();
+    }
+
+    /// Takes the page out of the scene, changes something, and shows the page again.
+    private static void visitAgain(CoursePage page, Runnable meanwhile) {
+        BorderPane root = (BorderPane) page.getParent();
+        root.setCenter(null);
+        meanwhile.run();
+        root.setCenter(page);
+        page.enter();
+        settle(page);
     }
 
     private static List<String> cards(CoursePage page) {
@@ -295,7 +273,7 @@ final class CoursePageTest {
                         "go on first.json",
                         "go on kill.json",
                         "go on join.json",
-                        "start kill.json",
+                        "start kill.json at 1.1",
                         "copy kill.json");
     }
 
@@ -354,13 +332,15 @@ final class CoursePageTest {
     @Test
     void focusBeginsAtTheNextLessonAndArrowKeysMoveIt() {
         onPage(page -> {
-            assertThat(page.getScene().getFocusOwner().getId()).isEqualTo("lesson-kill");
+            assertThat(page.getScene().getFocusOwner().getId()).isEqualTo("course-go-on");
+            assertThat(press(page, KeyCode.DOWN)).isEqualTo("lesson-first");
+            assertThat(press(page, KeyCode.RIGHT)).isEqualTo("lesson-kill");
             assertThat(((Label) node(page, "#course-details")).getText())
                     .isEqualTo("Basics · 4 minutes · acks");
             assertThat(press(page, KeyCode.DOWN)).isEqualTo("lesson-join");
             assertThat(press(page, KeyCode.UP)).isEqualTo("lesson-first");
             assertThat(press(page, KeyCode.LEFT)).isEqualTo("lesson-first");
-            assertThat(press(page, KeyCode.RIGHT)).isEqualTo("lesson-kill");
+            assertThat(press(page, KeyCode.UP)).isEqualTo("course-go-on");
         });
     }
 
@@ -508,27 +488,19 @@ final class CoursePageTest {
                                 entry("tag", "A", Progress.NONE, "leader"),
                                 entry("title", "The leader", Progress.NONE))));
         onPage(page -> {
-            page.getScene()
-                    .getFocusOwner()
-                    .fireEvent(
-                            new KeyEvent(
-                                    KeyEvent.KEY_PRESSED,
-                                    "",
-                                    "",
-                                    KeyCode.F,
-                                    false,
-                                    !IS_MAC,
-                                    false,
-                                    IS_MAC));
+            page.focusSearch();
             ((TextField) page.getScene().getFocusOwner()).setText("leaders");
             assertThat(cards(page)).containsExactly("lesson-title", "lesson-tag");
             assertThat(press(page, KeyCode.ENTER)).isEqualTo("lesson-title");
             assertThat(page.lookup("#course:by-keys")).isSameAs(page);
+            page.focusSearch();
+            assertThat(press(page, KeyCode.DOWN)).isEqualTo("lesson-title");
         });
     }
 
     @Test
     void arrowKeysStayAmongTheCardsAndLeadBackFromHandIn() {
+        isTeachersCourse = true;
         all.set(
                 of(
                         IntStream.range(0, 5)
@@ -547,5 +519,160 @@ final class CoursePageTest {
     void cardSaysTheStepAtWhichTheUserHasLeft() {
         all.set(of(List.of(entry("left", "A", new Progress(1, 1, false).at(4, 7)))));
         onPage(page -> assertThat(texts(page, "#lesson-left")).contains("step 4 of 7"));
+    }
+
+    @Test
+    void pageBeginsWithTheLessonToGoOnWith() {
+        onPage(page -> {
+            assertThat(((CardScroll) node(page, "#course .scroll-pane")).rows().getFirst().getId())
+                    .isEqualTo("course-next");
+            assertThat(text(page, "#course-next-title")).isEqualTo("Kill the leader");
+            assertThat(text(page, "#course-go-on")).isEqualTo("Continue the lesson");
+            ((Button) node(page, "#course-go-on")).fire();
+
+            all.set(all.get().with(Path.of("kill.json"), new Progress(3, 3, true)));
+            assertThat(text(page, "#course-next-title")).isEqualTo("Who reads what");
+            assertThat(text(page, "#course-go-on")).isEqualTo("Start the lesson");
+
+            all.set(all.get().with(Path.of("join.json"), new Progress(2, 2, true)));
+            assertThat(text(page, "#course-progress")).isEqualTo("3 of 3 done");
+            assertThat(page.lookup("#course-go-on")).isNull();
+        });
+        assertThat(asked).containsExactly("go on kill.json");
+    }
+
+    @Test
+    void cardIsCreatedWhenItComesIntoViewOrTabCanReachIt() {
+        all.set(tenParts());
+        onPage(page -> {
+            assertThat(cards(page)).contains("lesson-p0n0").hasSizeLessThanOrEqualTo(12);
+            assertThat(press(page, KeyCode.END)).isEqualTo("lesson-p9n7");
+            assertThat(cards(page)).contains("lesson-p9n0").doesNotContain("lesson-p5n0");
+            CourseCards.scrollTo(page.getScene(), "#lesson-p5n0");
+            node(page, "#lesson-p5n0").requestFocus();
+            assertThat(cards(page)).contains("lesson-p4n7", "lesson-p5n3");
+        });
+    }
+
+    @Test
+    void nextVisitBeginsAtTheTopAndKeepsTheCardsThatHaveNotChanged() {
+        all.set(tenParts());
+        onPage(page -> {
+            Node changed = node(page, "#lesson-p0n0");
+            Node same = node(page, "#lesson-p0n3");
+            press(page, KeyCode.END);
+            visitAgain(
+                    page,
+                    () -> all.set(all.get().with(Path.of("p0n0.json"), new Progress(1, 1, true))));
+
+            assertThat(node(page, "#lesson-p0n3")).isSameAs(same);
+            assertThat(node(page, "#lesson-p0n0")).isNotSameAs(changed);
+            assertThat(cards(page)).doesNotContain("lesson-p9n7");
+        });
+    }
+
+    @Test
+    void indexScrollsToAPartAndFollowsTheScrolling() {
+        all.set(tenParts().with(Path.of("p0n0.json"), new Progress(1, 1, true)));
+        onPage(
+                1_024,
+                640,
+                page -> {
+                    PartIndex index = (PartIndex) node(page, "#course-index");
+                    assertThat(index.isVisible()).isTrue();
+                    assertThat(index.lookupAll(".list-cell"))
+                            .extracting(Node::getAccessibleText)
+                            .contains("Next lesson", "Part 0, 1 of 8 done");
+
+                    index.requestFocus();
+                    index.getSelectionModel().select(6);
+                    assertThat(cards(page)).contains("lesson-p5n0").doesNotContain("lesson-p3n0");
+                    assertThat(press(page, KeyCode.ENTER)).isEqualTo("lesson-p5n0");
+                    assertThat(selected(index)).isEqualTo("Part 5");
+
+                    press(page, KeyCode.END);
+                    assertThat(selected(index)).isEqualTo("Part 9");
+                    ((CardScroll) node(page, "#course .scroll-pane")).setVvalue(0);
+                    settle(page);
+                    assertThat(selected(index)).isEqualTo("Next lesson");
+                });
+    }
+
+    private static String selected(PartIndex index) {
+        return index.getSelectionModel().getSelectedItem().title();
+    }
+
+    @Test
+    void narrowPageHasNoIndex() {
+        onPage(page -> assertThat(node(page, "#course-index").isVisible()).isFalse());
+    }
+
+    @Test
+    void onlyATeachersCourseHasTheButtonToHandInButTheFormOpensForEach() {
+        onPage(page -> {
+            assertThat(node(page, "#hand-in").isVisible()).isFalse();
+            page.showHandIn();
+            settle(page);
+            assertThat(texts(page, "#close-hand-in")).contains("The form");
+            ((Button) node(page, "#close-hand-in")).fire();
+            assertThat(page.closeHandIn()).isFalse();
+
+            visitAgain(page, () -> isTeachersCourse = true);
+            assertThat(node(page, "#hand-in").isVisible()).isTrue();
+            ((Button) node(page, "#hand-in")).fire();
+            assertThat(page.closeHandIn()).isTrue();
+        });
+    }
+
+    @Test
+    void noGermanTextIsCutInTheSmallestWindow() {
+        LessonLibrary german = new LessonLibrary(Path.of("scenarios"), "de");
+        try {
+            Texts.use(german.phrases());
+            all.set(catalogueOf(german));
+            onPage(
+                    1_024,
+                    640,
+                    page -> {
+                        ((Hyperlink) node(page, "#all-questions")).fire();
+                        PartIndex index = (PartIndex) node(page, "#course-index");
+                        for (int i = 0; i < index.getItems().size(); i++) {
+                            index.scrollTo(i);
+                            index.getSelectionModel().select(i);
+                            settle(page);
+                            assertThat(cutTexts(page)).isEmpty();
+                        }
+                    });
+        } finally {
+            Texts.use(Language.ENGLISH);
+        }
+    }
+
+    private static Catalogue catalogueOf(LessonLibrary library) {
+        List<Part> parts = new ArrayList<>();
+        for (Course.Section section : library.course().sections()) {
+            for (Course.Part part : section.parts()) {
+                List<Entry> lessons = new ArrayList<>();
+                for (String id : part.lessons()) {
+                    Lesson lesson = library.read(library.folder().resolve(id + ".json"));
+                    lessons.add(entry(id, lesson.title(), Progress.NONE));
+                }
+                parts.add(new Part(part.title(), part.about(), lessons, section));
+            }
+        }
+        return new Catalogue("", parts, library.questions(), List.of());
+    }
+
+    private static List<String> cutTexts(CoursePage page) {
+        return page.getCenter().lookupAll(".text").stream()
+                .filter(each ->
+                        each instanceof Text drawn
+                                && drawn.getText().endsWith("…")
+                                && drawn.getParent() instanceof Labeled owner
+                                && owner.isVisible()
+                                && owner.getWidth() > 0
+                                && !drawn.getText().equals(owner.getText()))
+                .map(each -> ((Text) each).getText())
+                .toList();
     }
 }

@@ -1,4 +1,4 @@
-package dev.vitrine.ui.panel;
+package dev.vitrine.ui.theme;
 
 import javafx.scene.layout.Region;
 import javafx.scene.shape.SVGPath;
@@ -8,7 +8,7 @@ public enum PanelIcon {
     COPY(
             "M5 2h7a1 1 0 0 1 1 1v8h-1.5V3.5H5z M2 5h7a1 1 0 0 1 1 1v8a1 1 0 0 1-1 1H2a1 1 0 0"
                     + " 1-1-1V6a1 1 0 0 1 1-1z M2.5 6.5v7h6v-7z"),
-    THEME("M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1z M8 2.5v11a5.5 5.5 0 0 1 0-11z"),
+    UNDO("M6 1.5v3h4a4.75 4.75 0 0 1 0 9.5H5v-1.5h5a3.25 3.25 0 0 0 0-6.5H6v3L1.5 5.25z"),
     LANGUAGE(
             "M8 1a7 7 0 1 0 0 14A7 7 0 0 0 8 1z M6.2 2.5Q4.8 4.5 4.7 7.4H2.2A5.8 5.8 0 0 1 6.2 2.5z"
                 + " M9.8 2.5A5.8 5.8 0 0 1 13.8 7.4H11.3Q11.2 4.5 9.8 2.5z M8 2.3Q10 4 10.1"
@@ -47,7 +47,7 @@ public enum PanelIcon {
         region.setMinSize(SIZE, SIZE);
         region.setPrefSize(SIZE, SIZE);
         region.setMaxSize(SIZE, SIZE);
-        region.getStyleClass().add(PanelStyles.SIGN);
+        region.getStyleClass().add(Styles.SIGN);
         return region;
     }
 }

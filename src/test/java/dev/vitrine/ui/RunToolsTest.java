@@ -10,6 +10,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
+import dev.vitrine.ui.command.CommandSet;
+import dev.vitrine.ui.command.Scope;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.ClusterStatus.Warning;
 import dev.vitrine.ui.model.Score;
@@ -45,8 +47,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/// The bar at the top in every width, with as much to say as there can be.
-class TopBarTest {
+/// The toolbar of the layout with all panels, in every width, with as much to say as there can be.
+class RunToolsTest {
     private static final String FREE_PLAY = "";
     private static final Score SCORE = new Score(1_132, 1_121, 990, 6, 0);
     private static final String LONG_LESSON =
@@ -61,6 +63,8 @@ class TopBarTest {
                     trouble("1200 under-replicated"),
                     trouble("1000 leaderless"),
                     trouble("no controller"));
+
+    private record Bar(Toolbar row, RunTools tools) {}
 
     private static ClusterStatus headline(
             Warning violated,
@@ -88,27 +92,29 @@ class TopBarTest {
                 text.isEmpty() ? "" : "It means something.");
     }
 
-    private static TopBar bar(String where, ClusterStatus status) {
-        TopBar bar = new TopBar();
+    private static Bar bar(String where, ClusterStatus status) {
+        CommandSet commands = new CommandSet(() -> Scope.EXPLORE);
+        Bar bar = new Bar(new Toolbar(commands), new RunTools(commands));
+        bar.row().show(bar.tools().tools());
         Scene scene = new Scene(new StackPane(new VBox(bar.row())));
         Theme.DARK.applyTo(scene);
         scene.getStylesheets().add(PanelStyles.sheet());
         if (where.equals(FREE_PLAY)) {
-            bar.breadcrumb(() -> where);
+            bar.tools().breadcrumb(() -> where);
         } else {
-            bar.breadcrumbOfLesson(where);
+            bar.tools().breadcrumbOfLesson(where);
         }
-        bar.show(status);
+        bar.tools().show(status);
         return bar;
     }
 
-    private static TopBar bar(String where, ClusterStatus status, double width) {
-        TopBar bar = bar(where, status);
+    private static Bar bar(String where, ClusterStatus status, double width) {
+        Bar bar = bar(where, status);
         resize(bar, width);
         return bar;
     }
 
-    private static void resize(TopBar bar, double width) {
+    private static void resize(Bar bar, double width) {
         Parent root = bar.row().getScene().getRoot();
         root.resize(width, 100);
         root.applyCss();
@@ -123,9 +129,8 @@ class TopBarTest {
                     List<String> found = new ArrayList<>();
                     for (ClusterStatus status : List.of(WELL, ILL)) {
                         for (String where : List.of(FREE_PLAY, LONG_LESSON)) {
-                            TopBar bar = bar(where, status);
-                            bar.offerLessons(where.equals(FREE_PLAY));
-                            bar.showScore(SCORE);
+                            Bar bar = bar(where, status);
+                            bar.tools().showScore(SCORE);
                             for (int width = 440; width <= 1_700; width += 20) {
                                 resize(bar, width);
                                 for (String fault : Fitting.faults(bar.row())) {
@@ -139,8 +144,8 @@ class TopBarTest {
         assertThat(faults).isEmpty();
     }
 
-    private static TopBar afterAKill(double width) {
-        TopBar bar =
+    private static Bar afterAKill(double width) {
+        Bar bar =
                 bar(
                         FREE_PLAY,
                         headline(
@@ -149,15 +154,14 @@ class TopBarTest {
                                 trouble("3 partitions not in sync"),
                                 trouble(""),
                                 trouble("")));
-        bar.offerLessons(true);
-        bar.showUndoAction(new Undo.Newest("Kill (broker 3)", true));
-        bar.showDetails(true);
-        bar.showScore(SCORE);
+        bar.tools().showUndoAction(new Undo.Newest("Kill (broker 3)", true));
+        bar.tools().showDetails(true);
+        bar.tools().showScore(SCORE);
         resize(bar, width);
         return bar;
     }
 
-    private static String score(TopBar bar) {
+    private static String score(Bar bar) {
         Parent line = (Parent) node(bar, "score");
         return line.getChildrenUnmodifiable().stream()
                 .filter(each -> each.isVisible() && line.isVisible())
@@ -168,7 +172,7 @@ class TopBarTest {
     @ParameterizedTest
     @CsvSource({
         "1366, 1 132 sent · 1 121 stored · 990 read · 6 lost · 0 read twice",
-        "1100, 1 132 sent · 1 121 stored · 990 read · 6 lost",
+        "1000, 1 132 sent · 1 121 stored · 990 read · 6 lost",
         "700, 6 lost",
         "480, ''"
     })
@@ -180,8 +184,8 @@ class TopBarTest {
     void withoutAllDetailsTheScoreHasOnlyTheHarm() {
         assertThat(
                         Fx.on(() -> {
-                            TopBar bar = afterAKill(1_366);
-                            bar.showDetails(false);
+                            Bar bar = afterAKill(1_366);
+                            bar.tools().showDetails(false);
                             resize(bar, 1_366);
                             return score(bar);
                         }))
@@ -197,7 +201,7 @@ class TopBarTest {
     @Test
     void theScoreFitsOnALaptopAfterAChangeOfLanguage() {
         Fx.on(() -> {
-            TopBar bar = afterAKill(1_366);
+            Bar bar = afterAKill(1_366);
             try {
                 Texts.use(
                         Language.of(
@@ -205,7 +209,7 @@ class TopBarTest {
                                 Map.of(
                                         "%s stored",
                                         "%s gespeichert", "%s read twice", "%s zweimal gelesen")));
-                bar.renew();
+                bar.tools().renew();
                 resize(bar, 1_366);
 
                 assertThat(score(bar)).endsWith("0 zweimal gelesen");
@@ -220,14 +224,14 @@ class TopBarTest {
     @Test
     void countingCausesNoLayoutAndWithoutClientsThereIsNoScore() {
         Fx.on(() -> {
-            TopBar bar = afterAKill(1_366);
+            Bar bar = afterAKill(1_366);
             resize(bar, 1_366);
 
-            bar.showScore(new Score(4_444, 4_440, 991, 7, 0));
+            bar.tools().showScore(new Score(4_444, 4_440, 991, 7, 0));
             assertThat(score(bar)).startsWith("4 444 sent");
             assertThat(bar.row().isNeedsLayout()).isFalse();
 
-            bar.showScore(Score.NONE);
+            bar.tools().showScore(Score.NONE);
             assertThat(visible(bar)).doesNotContain("score", "breadcrumb");
             return true;
         });
@@ -270,7 +274,7 @@ class TopBarTest {
                         trouble(""),
                         trouble(""));
         Fx.on(() -> {
-            TopBar bar = bar("What the high watermark waits for", trouble, width);
+            Bar bar = bar("What the high watermark waits for", trouble, width);
             Label breadcrumb = (Label) node(bar, "breadcrumb");
             assertThat(breadcrumb.getText()).endsWith("What the high watermark waits for");
             assertThat(breadcrumb.getWidth()).isGreaterThanOrEqualTo(breadcrumb.prefWidth(-1));
@@ -282,8 +286,8 @@ class TopBarTest {
     void whatWasGivenUpComesBackWithTheRoom() {
         List<String> shown =
                 Fx.on(() -> {
-                    TopBar bar = bar(FREE_PLAY, ILL, 500);
-                    bar.showScore(SCORE);
+                    Bar bar = bar(FREE_PLAY, ILL, 500);
+                    bar.tools().showScore(SCORE);
                     List<String> texts = new ArrayList<>();
                     for (double width : new double[] {500, 1_900, 500, 1_900}) {
                         resize(bar, width);
@@ -291,11 +295,11 @@ class TopBarTest {
                     }
                     return texts;
                 });
-        assertThat(shown.get(1)).isEqualTo(shown.get(3)).contains("logo", "score");
+        assertThat(shown.get(1)).isEqualTo(shown.get(3)).contains("score");
         assertThat(shown.get(0))
                 .isEqualTo(shown.get(2))
                 .contains("problems")
-                .doesNotContain("logo");
+                .doesNotContain("score");
     }
 
     @ParameterizedTest
@@ -303,13 +307,13 @@ class TopBarTest {
     void worstProblemIsShownInTheNarrowestWindow(double width) {
         List<String> said =
                 Fx.on(() -> {
-                    TopBar bar = bar(FREE_PLAY, ILL, width);
+                    Bar bar = bar(FREE_PLAY, ILL, width);
                     return List.of(((MenuButton) node(bar, "problems")).getText());
                 });
         assertThat(said).containsExactly("11 violated, +4 problems");
     }
 
-    /// The state of *Shop and kitchen* after a failover, in a window of 1024x640.
+    /// The state of *Shop and kitchen* after a failover, in a narrow window.
     @Test
     void aShortProblemSaysWhatItCounts() {
         Snapshot afterFailover;
@@ -330,8 +334,8 @@ class TopBarTest {
                 Fx.on(() -> {
                     Texts.use(LessonLibrary.shipped("de").phrases());
                     try {
-                        TopBar bar = bar(FREE_PLAY, ClusterStatus.of(afterFailover), 1_024);
-                        bar.showScore(SCORE);
+                        Bar bar = bar(FREE_PLAY, ClusterStatus.of(afterFailover), 860);
+                        bar.tools().showScore(SCORE);
                         return ((MenuButton) node(bar, "problems")).getText();
                     } finally {
                         Texts.use(Language.ENGLISH);
@@ -340,7 +344,7 @@ class TopBarTest {
         assertThat(said).isEqualTo("1 Broker aus, +1 Problem");
     }
 
-    private static String visible(TopBar bar) {
+    private static String visible(Bar bar) {
         StringBuilder ids = new StringBuilder();
         for (Node child : bar.row().getChildren()) {
             if (child.isVisible() && child.getId() != null) {
@@ -350,7 +354,7 @@ class TopBarTest {
         return ids.toString();
     }
 
-    private static Node node(TopBar bar, String id) {
+    private static Node node(Bar bar, String id) {
         return Objects.requireNonNull(bar.row().lookup("#" + id), id);
     }
 

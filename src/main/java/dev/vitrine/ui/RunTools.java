@@ -1,8 +1,13 @@
 package dev.vitrine.ui;
 
+import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.ui.command.Command;
+import dev.vitrine.ui.command.CommandSet;
+import dev.vitrine.ui.command.MenuGroup;
+import dev.vitrine.ui.command.Tools;
 import dev.vitrine.ui.course.RunTitle;
 import dev.vitrine.ui.model.ClusterStatus;
 import dev.vitrine.ui.model.Forms;
@@ -15,21 +20,16 @@ import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.ResponsiveRow;
 import dev.vitrine.ui.panel.ScoreLine;
 import dev.vitrine.ui.run.Undo;
-import dev.vitrine.ui.theme.Fxml;
+import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Styles;
 
-import javafx.css.PseudoClass;
-import javafx.fxml.FXML;
-import javafx.geometry.Side;
 import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContextMenu;
 import javafx.scene.control.CustomMenuItem;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
 import javafx.scene.layout.Region;
@@ -42,10 +42,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The bar at the top, as `top-bar.fxml` lays it out. In a narrow window it shortens its parts in
-/// the order of [#steps].
-@SuppressWarnings("NullAway.Init")
-final class TopBar implements RunTitle {
+/// The tools of the layout with all panels: *Add* and *Undo*, and at the right the trouble and the
+/// address. In a narrow window they are shortened in the order of [#steps].
+final class RunTools implements RunTitle {
     /// A lesson's title keeps this width until all other parts are shortened.
     private static final double BREADCRUMB_GOOD = 240;
 
@@ -53,34 +52,22 @@ final class TopBar implements RunTitle {
     private static final double BREADCRUMB_MIN = 110;
 
     private static final double MEANING_WIDTH = 380;
-    private static final PseudoClass TIGHT = PseudoClass.getPseudoClass("tight");
 
     /// The topic name in client commands while the cluster has no topic.
     private static final String FIRST_TOPIC = "orders";
 
-    @FXML private ResponsiveRow row;
-    @FXML private Region logo;
-    @FXML private Button backToLesson;
-    @FXML private Button lessons;
-    @FXML private MenuButton cluster;
-    @FXML private Button undo;
-    @FXML private MenuButton problems;
-    @FXML private Chip breadcrumb;
-    @FXML private ScoreLine score;
-    @FXML private AddressButton bootstrap;
-    @FXML private MenuItem addBroker;
-    @FXML private MenuItem addTopic;
-    @FXML private MenuItem addProducer;
-    @FXML private MenuItem addConsumer;
-    @FXML private MenuItem addRecord;
-    @FXML private MenuItem addFault;
-    @FXML private MenuButton add;
-    @FXML private MenuButton look;
+    private final Button backToLesson;
+    private final MenuButton add = new MenuButton();
+    private final Button undo;
+    private final Region gap = Tools.gap();
+    private final MenuButton problems = new MenuButton();
+    private final Chip breadcrumb = new Chip();
+    private final ScoreLine score = new ScoreLine();
+    private final AddressButton bootstrap = new AddressButton();
 
     private ClusterStatus status = ClusterStatus.NOTHING;
     private Undo.Newest newestAction = Undo.Newest.NONE;
     private String back = "";
-    private Supplier<List<MenuItem>> startingPoints = List::of;
     private Runnable onViolated = () -> {};
     private Consumer<ClusterStatus.Warning> onTrouble = _ -> {};
     private Consumer<String> copied = _ -> {};
@@ -88,15 +75,40 @@ final class TopBar implements RunTitle {
     /// Renders the current breadcrumb again, such as after a change of language.
     private Runnable renderBreadcrumb = () -> {};
 
-    TopBar() {
-        Fxml.load("top-bar.fxml", this);
+    RunTools(CommandSet commands) {
+        backToLesson = commands.attach(Command.BACK, new Button());
+        backToLesson.setId("backToLesson");
+        backToLesson.getStyleClass().add("v-primary");
+        PanelParts.show(backToLesson, false);
+        add.setId("add");
+        add.setText(say("+  Add"));
+        LiveText.setAccessibleTip(add, english("Add a broker, topic, producer or consumer"));
+        commands.fill(add, MenuGroup.ADDING);
+        undo = commands.button(Command.UNDO);
+        problems.setId("problems");
+        problems.setMnemonicParsing(false);
+        problems.getStyleClass().add("v-problems");
+        breadcrumb.setId("breadcrumb");
+        breadcrumb.getStyleClass().add("v-chip");
+        score.setId("score");
+        bootstrap.setId("bootstrap");
+        List.of(add, problems, bootstrap).forEach(each -> each.setMinWidth(Region.USE_PREF_SIZE));
         problems.setOnShowing(
                 _ -> problems.getItems().setAll(troubles().stream().map(this::item).toList()));
         // JavaFX does not open a menu without items.
         problems.getItems().setAll(new MenuItem(""));
         showUndoAction(Undo.Newest.NONE);
         show(status);
-        row.setSteps(steps());
+    }
+
+    Tools tools() {
+        return new Tools(
+                List.of(backToLesson, add, undo, gap, breadcrumb, score, problems, bootstrap),
+                steps());
+    }
+
+    private void fit() {
+        ResponsiveRow.fitAround(gap);
     }
 
     /// The steps that shorten the bar in a narrow window, the least important part first.
@@ -105,7 +117,7 @@ final class TopBar implements RunTitle {
                 breadcrumb::brief,
                 taken -> bootstrap.size(taken ? Size.PORT : Size.ADDRESS),
                 taken -> problems.setText(worst(taken)),
-                taken -> undo.setText(taken ? say("Undo") : undoText()),
+                taken -> undo.setText(taken ? say("Undo") : newestAction.text()),
                 taken -> score.size(taken ? ScoreLine.Size.WITHOUT_ZEROS : ScoreLine.Size.WHOLE),
                 taken -> problems.setText(taken ? onlyWorst() : worst(true)),
                 taken -> breadcrumb.shrinksTo(taken ? BREADCRUMB_MIN : BREADCRUMB_GOOD),
@@ -113,16 +125,11 @@ final class TopBar implements RunTitle {
                 taken -> hideScore(taken && !breadcrumb.text().isEmpty()),
                 breadcrumb::away,
                 taken -> bootstrap.size(taken ? Size.SIGN : Size.PORT),
-                taken -> {
-                    PanelParts.show(logo, !taken);
-                    look.setText(taken ? "" : say("View"));
-                },
                 this::hideScore,
                 taken -> problems.setText(taken ? "! " + troubles().size() : onlyWorst()),
                 taken -> add.setText(taken ? "+" : say("+  Add")),
-                taken -> undo.setText(taken ? "↩" : say("Undo")),
-                taken -> backToLesson.setText(taken ? "‹" : back),
-                taken -> row.pseudoClassStateChanged(TIGHT, taken));
+                taken -> undo.setText(taken ? "" : say("Undo")),
+                taken -> backToLesson.setText(taken ? "‹" : "‹ " + back));
     }
 
     /// The current warnings, the worst first.
@@ -172,28 +179,9 @@ final class TopBar implements RunTitle {
 
     void showUndoAction(Undo.Newest action) {
         newestAction = action;
-        undo.setDisable(action.equals(Undo.Newest.NONE));
-        undo.setTooltip(new Tooltip(undoText()));
-        undo.setAccessibleText(undoText());
-        row.fit();
-    }
-
-    private String undoText() {
-        return newestAction.equals(Undo.Newest.NONE)
-                ? say("Undo")
-                : say(newestAction.canBeUndone() ? "Undo: %s" : "No undo: %s", newestAction.name());
-    }
-
-    void onUndo(Runnable action) {
-        undo.setOnAction(_ -> action.run());
-    }
-
-    MenuButton clusterMenu() {
-        return cluster;
-    }
-
-    void onAddFault(Consumer<Node> form) {
-        onAdd(addFault, form);
+        undo.getTooltip().setText(Command.UNDO.withKey(action.text()));
+        undo.setAccessibleText(action.text());
+        fit();
     }
 
     void showDetails(boolean all) {
@@ -204,90 +192,23 @@ final class TopBar implements RunTitle {
         score.size(isHidden ? ScoreLine.Size.HIDDEN : ScoreLine.Size.SHORT);
     }
 
-    ResponsiveRow row() {
-        return row;
-    }
-
-    MenuButton viewMenu() {
-        return look;
-    }
-
-    /// Opens a menu with only the starting points.
-    void offerNewCluster() {
-        if (lessons.isVisible()) {
-            ContextMenu menu = new ContextMenu(startingPoints.get().toArray(MenuItem[]::new));
-            menu.show(cluster, Side.BOTTOM, 0, 0);
-            // As in the other menus, the first arrow key goes to the first item.
-            menu.getSkin().getNode().requestFocus();
-        }
-    }
-
-    void setStartingPoints(Supplier<List<MenuItem>> items) {
-        startingPoints = items;
-    }
-
-    void onAddBroker(Runnable action) {
-        addBroker.setOnAction(event -> action.run());
-    }
-
-    /// @param form opens below the given button
-    void onAddTopic(Consumer<Node> form) {
-        onAdd(addTopic, form);
-    }
-
-    void onAddProducer(Consumer<Node> form) {
-        onAdd(addProducer, form);
-    }
-
-    void onAddConsumer(Consumer<Node> form) {
-        onAdd(addConsumer, form);
-    }
-
-    void onAddRecord(Runnable action) {
-        addRecord.setOnAction(event -> action.run());
-    }
-
-    /// The button below which the form for a record opens.
-    Node recordButton() {
+    /// The button below which the forms that add something open.
+    Node addButton() {
         return add;
-    }
-
-    /// Opens the form that adds a producer.
-    void askForProducer() {
-        addProducer.fire();
-    }
-
-    void askForConsumer() {
-        addConsumer.fire();
-    }
-
-    private void onAdd(MenuItem item, Consumer<Node> form) {
-        item.setOnAction(event -> form.accept(add));
     }
 
     /// @param text of the button that returns to the lesson view; empty hides it
     void backToLesson(String text) {
         back = text;
-        backToLesson.setText(text);
+        backToLesson.setText("‹ " + text);
         backToLesson.setAccessibleText(text);
         PanelParts.show(backToLesson, !text.isEmpty());
-        row.fit();
+        fit();
     }
 
-    /// @param action shows the page of the course
-    void onLessons(Runnable action) {
-        lessons.setOnAction(event -> action.run());
-    }
-
-    /// Shows the button for the course, or hides it in a lesson.
-    void offerLessons(boolean shown) {
-        PanelParts.show(lessons, shown);
-
-        row.fit();
-    }
-
-    void onBackToLesson(Runnable action) {
-        backToLesson.setOnAction(event -> action.run());
+    /// The text of the button that returns to the lesson view; empty if there is none.
+    String wayBack() {
+        return back;
     }
 
     @Override
@@ -298,14 +219,14 @@ final class TopBar implements RunTitle {
                     breadcrumb.show(words, words, "");
                 };
         renderBreadcrumb.run();
-        row.fit();
+        fit();
     }
 
     @Override
     public void breadcrumbOfLesson(String title) {
         renderBreadcrumb = () -> breadcrumb.show(say("Lessons  ›  %s", title), title, "");
         renderBreadcrumb.run();
-        row.fit();
+        fit();
     }
 
     /// Renders the dynamic texts again after a change of language.
@@ -319,7 +240,7 @@ final class TopBar implements RunTitle {
     public void ports(PortOffer offer) {
 
         bootstrap.offer(offer);
-        row.fit();
+        fit();
     }
 
     /// @param action receives true for `localhost:9092`, and false for Vitrine's own port
@@ -333,12 +254,12 @@ final class TopBar implements RunTitle {
         PanelParts.show(problems, !troubles().isEmpty());
         problems.setAccessibleText(worst(false));
         bootstrap.show(next);
-        row.fit();
+        fit();
     }
 
     void showScore(Score next) {
         if (score.show(next)) {
-            row.fit();
+            fit();
         }
     }
 
@@ -350,6 +271,10 @@ final class TopBar implements RunTitle {
     /// @param action shows the moment when a problem started
     void onTrouble(Consumer<ClusterStatus.Warning> action) {
         onTrouble = action;
+    }
+
+    boolean hasAddress() {
+        return !status.bootstrap().isEmpty();
     }
 
     /// Puts the cluster's address on the clipboard.
@@ -375,13 +300,13 @@ final class TopBar implements RunTitle {
 
     void hideAddress() {
         bootstrap.setVisible(false);
-        row.fit();
+        fit();
     }
 
     void setWatched(boolean isWatched) {
         PanelParts.show(add, !isWatched);
         PanelParts.show(undo, !isWatched);
         bootstrap.setVisible(!isWatched);
-        row.fit();
+        fit();
     }
 }
