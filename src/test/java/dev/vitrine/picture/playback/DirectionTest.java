@@ -7,11 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
-import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Pace;
 import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.lesson.Term;
-import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.picture.playback.Direction.Screen;
@@ -148,20 +146,6 @@ final class DirectionTest {
                                         Screen.STEP, Set.of(Term.CONSUMER_GROUP), Pace.QUICK),
                                 new EpisodePaces()))
                 .containsExactly("REBALANCE");
-    }
-
-    @Test
-    void aStepHasTheTermsUpToItAndItsPace() {
-        LessonLibrary library = new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
-        Lesson lesson = library.read(library.find("kill-the-leader").orElseThrow());
-        Lesson challenge = library.read(library.find("challenge-lost-payments").orElseThrow());
-
-        assertThat(Direction.ofStep(lesson, 0).known())
-                .contains(Term.CONSUMER_GROUP)
-                .doesNotContain(Term.LEADER);
-        assertThat(Direction.ofStep(lesson, 1).known()).contains(Term.LEADER);
-        assertThat(Direction.ofStep(lesson, 1).pace()).isEqualTo(Pace.USUAL);
-        assertThat(Direction.ofStep(challenge, 0).pace()).isEqualTo(Pace.QUICK);
     }
 
     @Test

@@ -1,9 +1,12 @@
 package dev.vitrine.picture.playback;
 
+import static dev.vitrine.picture.playback.HandMade.copy;
+import static dev.vitrine.picture.playback.HandMade.loaded;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.picture.Stages;
+import dev.vitrine.picture.motion.timing.RecordFlow.Transfer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,10 +16,16 @@ import java.util.List;
 
 /// How often the drawn state changes.
 final class StateRateTest {
-    private static final Snapshot HEALTHY = Stages.exhibit("healthy").snapshot();
-    private static final Snapshot KILLED = Stages.exhibit("leader-killed").snapshot();
+    private static final Snapshot HEALTHY = new SmallCluster().now();
+    private static final Snapshot KILLED = new SmallCluster().kill(1).now();
+    private static final Snapshot WRITTEN = new SmallCluster().append("orders", 1).now();
 
     private final StateRate rate = new StateRate();
+
+    /// Another snapshot without news, as after a heartbeat.
+    private static Snapshot quiet() {
+        return HEALTHY.with(HEALTHY.topics(), HEALTHY.clients(), HEALTHY.groups());
+    }
 
     @ParameterizedTest
     @CsvSource({"false, 100", "true, 40"})
@@ -36,5 +45,38 @@ final class StateRateTest {
         rate.take(HEALTHY, List.of(), false, 1_000, false);
 
         assertThat(rate.take(KILLED, List.of(), false, 1_001, true)).isSameAs(KILLED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true, 100", "false, false, 250", "true, true, 40", "true, false, 250"})
+    void aStateWaitsLongerWhileNoRecordArrives(boolean isLesson, boolean hasArrived, long waitsMs) {
+        List<Transfer> ways = List.of(copy(900));
+        rate.take(HEALTHY, ways, isLesson, 1_000, false);
+
+        rate.take(WRITTEN, hasArrived ? List.of() : ways, isLesson, 1_000, false);
+
+        assertThat(rate.waitsMs()).isEqualTo(waitsMs);
+    }
+
+    @Test
+    void underLoadAStateWaitsLonger() {
+        rate.take(HEALTHY, List.of(), false, 1_000, false);
+
+        rate.take(loaded(WRITTEN), List.of(), false, 1_000, false);
+
+        assertThat(rate.waitsMs()).isEqualTo(250);
+    }
+
+    @Test
+    void heartbeatsAreDrawnTenTimesASecondAndDoNotDelayNews() {
+        Snapshot first = quiet();
+        Snapshot second = quiet();
+        rate.take(HEALTHY, List.of(), false, 1_000, false);
+
+        assertThat(rate.take(first, List.of(), false, 1_100, false)).isSameAs(first);
+        assertThat(rate.take(second, List.of(), false, 1_199, false)).isSameAs(first);
+        assertThat(rate.waitsMs()).isZero();
+        assertThat(rate.take(second, List.of(), false, 1_200, false)).isSameAs(second);
+        assertThat(rate.take(KILLED, List.of(), false, 1_201, false)).isSameAs(KILLED);
     }
 }
