@@ -434,6 +434,8 @@ public final class VitrineWindow implements AutoCloseable {
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
         layout.onOpen(challenges::refresh);
         layout.onExplore(lecture::end);
+        // Otherwise the button that led here would keep the focus, and Space would press it.
+        layout.onExplore(view.stage()::requestFocus);
         modes.currentProperty()
                 .subscribe(mode -> {
                     if (mode.isTaskInFreePlay()) {

@@ -18,6 +18,7 @@
 ///   effects of the commands
 /// - `edit`: the editor for lessons
 /// - `slide`: the stage of single steps, for the editor and for slides
+/// - `catalogue`: the course as a page of cards
 /// - `course`: playing lessons, the user's progress, starting and forking runs
 /// - `exercise`: the page of an exercise: its task, the student's command, and a `RunView` for each
 ///   test
@@ -27,7 +28,7 @@
 ///   run as a web page, whose script only swaps shapes that Java drew
 /// - `run`: the run that is shown: `RunView`, time travel, undo
 /// - `common`: preferences, appearance, notifications
-/// - `lesson`, `catalogue`: the lesson view; the course as a page of cards
+/// - `lesson`: the lesson view
 /// - `glossary`: the definitions of terms
 /// - `panel`: the inspector, the time bar, forms and sheets
 /// - `offer`: the single list of the actions that a user can run on each subject

@@ -61,6 +61,11 @@ final class AllCommandsTest {
     private static final Set<Command> PLACES =
             Set.of(Command.LESSONS, Command.EXPLORE_FREELY, Command.FIT);
 
+    /// While these are grey, their effect would be a wrong one: it would edit one of Vitrine's
+    /// lessons, leave the present, or show a lesson view without a lesson.
+    private static final Set<Command> WOULD_BE_WRONG =
+            Set.of(Command.EDIT_LESSON, Command.LATER, Command.BACK);
+
     @TempDir private Path home;
     private final List<String> faults = new ArrayList<>();
     private final Set<Command> worked = EnumSet.noneOf(Command.class);
@@ -68,6 +73,9 @@ final class AllCommandsTest {
     private OpenWindow open;
     private CommandSet commands;
     private int dialogs;
+
+    /// Phases also go on by themselves, unless the test has paused them.
+    private boolean watchesPhases;
 
     /// Whether the next command begins in the same state as the last one.
     private boolean isRestored = true;
@@ -219,6 +227,7 @@ final class AllCommandsTest {
                                 && open.window().playback().frame().phase() != null
                                 && open.window().playback().frame().phase().index() > 0);
         screens.run(() -> open.window().playback().setPaused(true));
+        watchesPhases = true;
     }
 
     private void await(Command command) {
@@ -238,6 +247,7 @@ final class AllCommandsTest {
 
     private void checkAfter(Command command, Scope scope, Runnable prepare) {
         screens.enter(scope);
+        watchesPhases = false;
         prepare.run();
         await(command);
         isRestored = false;
@@ -261,7 +271,8 @@ final class AllCommandsTest {
                     .forEach(_ -> faults.add(command + " is not grey"));
         } else if (target.isPresent()) {
             click(command, target.get().getId(), scope);
-        } else if (Fx.on(() -> Handlers.choices(commands, command).isEmpty())) {
+        } else if (!WOULD_BE_WRONG.contains(command)
+                && Fx.on(() -> Handlers.choices(commands, command).isEmpty())) {
             force(command, scope);
         }
     }
@@ -378,13 +389,13 @@ final class AllCommandsTest {
                         window.travel().branches().shown().number(),
                         window.playback().isReplay(),
                         Optional.ofNullable(window.playback().frame().phase())
-                                .filter(_ -> window.playback().hasPhases())
+                                .filter(_ -> watchesPhases)
                                 .map(it -> it.index()),
                         lesson.stepProperty().get(),
                         lesson.promptProperty().get(),
                         lesson.selectedProperty().get(),
                         Optional.ofNullable(lesson.questionProperty().get()).map(it -> it.given()),
-                        lesson.puzzle().nextHint(),
+                        lesson.puzzle().hint(),
                         Stream.of("#hint", "#edit-steps").map(this::contentOf).toList()),
                 Arrays.asList(
                         dialogs,

@@ -7,6 +7,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.TraversalDirection;
+import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBoxBase;
@@ -145,7 +146,7 @@ final class ControlChecks {
                                                 && !label.getText().isBlank()))
                         .toList();
         forEachPair(
-                all,
+                all.stream().filter(each -> !isBackground(each)).toList(),
                 (one, other) -> {
                     if (!isInside(other, one)
                             && scrollerOf(one).equals(scrollerOf(other))
@@ -158,6 +159,13 @@ final class ControlChecks {
         all.stream()
                 .filter(each -> scrollerOf(each).isEmpty() && !window.contains(inner(each)))
                 .forEach(each -> faults.add(nameOf(each) + " is outside the window"));
+    }
+
+    /// An empty button behind the texts of a card makes the whole card clickable.
+    private static boolean isBackground(Node node) {
+        return node instanceof Button button
+                && button.getText().isEmpty()
+                && button.getGraphic() == null;
     }
 
     private static Bounds inner(Node node) {
@@ -222,7 +230,11 @@ final class ControlChecks {
             scene.getFocusOwner().requestFocusTraversal(TraversalDirection.NEXT);
         }
         wanted.stream()
-                .filter(each -> !stops.contains(each))
+                // The strip of a lesson is the stop for its main button, which is often disabled.
+                .filter(each ->
+                        !stops.contains(each)
+                                && !("main-button".equals(each.getId())
+                                        && parentsOf(each).anyMatch(stops::contains)))
                 .forEach(each -> faults.add("Tab does not reach " + nameOf(each)));
         if (before != null) {
             before.requestFocus();

@@ -56,7 +56,8 @@ final class ExerciseJourneyTest {
 
     private void readTheTask(OpenWindow open) {
         open.click("#hint");
-        Await.until("one hint", () -> ((Pane) open.node("#hints")).getChildren().size() == 1);
+        Await.until(
+                "one hint", () -> ((Pane) open.node("#exercise-hints")).getChildren().size() == 1);
         open.means(folder);
         open.click("#save-starters");
         Await.until("the starter files", () -> text(open, "#saved-starters").startsWith("Saved"));

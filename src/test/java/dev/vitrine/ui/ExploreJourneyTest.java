@@ -325,8 +325,8 @@ final class ExploreJourneyTest {
                 "the first phase",
                 () ->
                         open.window().playback().isReplay()
-                                && text(open, "#news-text").contains("roker 2"));
-        assertThat(Fx.on(() -> open.node("#past-frame").isVisible())).isTrue();
+                                && text(open, "#news-text").contains("roker 2")
+                                && open.node("#past-frame").isVisible());
         assertThat(open.session().cluster().clock().isPaused()).isFalse();
         assertThat(open.session().cluster().clock().slowdown()).isEqualTo(1);
         Await.until("the present", () -> !open.window().playback().isReplay());

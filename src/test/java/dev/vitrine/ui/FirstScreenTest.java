@@ -18,10 +18,10 @@ final class FirstScreenTest {
                     CannedWindow.of(1_440, 900, 100, false, WindowPreferences.Look.LIGHT);
             Labeled start = (Labeled) window.scene().lookup("#main-button");
 
-            window.lesson().welcomeProperty().set(new Welcome(true, "", 0, 0));
+            window.lesson().welcomeProperty().set(new Welcome(true, "", 0));
             assertThat(start.isVisible()).isFalse();
 
-            window.lesson().welcomeProperty().set(new Welcome(true, "The first record", 4, 23));
+            window.lesson().welcomeProperty().set(new Welcome(true, "The first record", 4));
             assertThat(start.isVisible()).isTrue();
             assertThat(start.getText()).isEqualTo("Start “The first record”");
             window.close();

@@ -45,8 +45,8 @@ final class Fitting {
             return;
         }
         if (node instanceof Labeled labeled && labeled.getText() != null) {
-            String all = labeled.getText();
-            String seen = seen(labeled);
+            String all = withoutMnemonic(labeled.getText());
+            String seen = withoutMnemonic(seen(labeled));
             boolean tipHasAll =
                     labeled.getTooltip() != null && labeled.getTooltip().getText().contains(all);
             if (!seen.equals(all) && !(seen.endsWith("…") && seen.length() > 3 && tipHasAll)) {
@@ -56,6 +56,11 @@ final class Fitting {
         if (node instanceof Parent parent) {
             parent.getChildrenUnmodifiable().forEach(child -> cutTexts(child, faults));
         }
+    }
+
+    /// The names in the menu bar begin with the mark of their mnemonic.
+    private static String withoutMnemonic(String text) {
+        return text.replaceFirst("^_", "");
     }
 
     private static String seen(Labeled labeled) {

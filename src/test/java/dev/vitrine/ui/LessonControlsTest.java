@@ -142,7 +142,7 @@ final class LessonControlsTest {
             CannedWindow.settle(window);
             assertThat(ScreenTexts.visible(window.course().page())).contains("my_title");
             window.course().hide();
-            model.welcomeProperty().set(new LessonModel.Welcome(true, "my_title", 4, 1));
+            model.welcomeProperty().set(new LessonModel.Welcome(true, "my_title", 4));
             assertUnderscoresAreShown(window);
 
             model.welcomeProperty().set(null);

@@ -79,7 +79,7 @@ final class LessonScreen {
             model.promptProperty().set(Prompt.TURN);
         }
         if (lesson.id().equals("welcome")) {
-            model.welcomeProperty().set(new Welcome(true, "The first record", 4, 23));
+            model.welcomeProperty().set(new Welcome(true, "The first record", 4));
         }
     }
 

@@ -88,8 +88,7 @@ public final class Lessons {
                             new Welcome(
                                     isFirstVisit,
                                     next == null ? "" : next.title(),
-                                    next == null ? 0 : next.minutes(),
-                                    all == null ? 0 : all.size()));
+                                    next == null ? 0 : next.minutes()));
         } else if (modes.played().isPresent()) {
             model.nextProperty().set(isFinished ? next().map(Entry::title).orElse("") : "");
         }

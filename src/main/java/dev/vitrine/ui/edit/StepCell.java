@@ -9,10 +9,12 @@ import dev.vitrine.ui.theme.Styles;
 
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.stream.Stream;
 
 /// A line in the list of steps.
@@ -25,6 +27,10 @@ final class StepCell extends ListCell<Integer> {
     StepCell(EditorModel model) {
         this.model = model;
         title.getStyleClass().add(Styles.STRONG);
+        for (Label each : List.of(title, details)) {
+            each.setTooltip(new Tooltip());
+            each.getTooltip().textProperty().bind(each.textProperty());
+        }
         // The cell is as wide as the list, whatever its text.
         setPrefWidth(0);
     }

@@ -78,8 +78,7 @@ public final class LessonModel {
     /// @param isFirst whether the user is here for the first time
     /// @param next the title of the next lesson; empty while the list is being read
     /// @param minutes the duration of the next lesson; 0 if unknown
-    /// @param lessons the number of lessons
-    public record Welcome(boolean isFirst, String next, int minutes, int lessons) {}
+    public record Welcome(boolean isFirst, String next, int minutes) {}
 
     public enum Progress {
         TO_COME,

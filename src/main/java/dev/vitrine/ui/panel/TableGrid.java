@@ -95,6 +95,9 @@ final class TableGrid extends VBox {
             head.getStyleClass().add(PanelStyles.TABLE_HEAD);
             setApart(head, column);
             head.setMaxWidth(Double.MAX_VALUE);
+            head.setWrapText(true);
+            head.setMinHeight(USE_PREF_SIZE);
+            GridPane.setValignment(head, VPos.BOTTOM);
             head.setAlignment(
                     isNumber ? javafx.geometry.Pos.CENTER_RIGHT : javafx.geometry.Pos.CENTER_LEFT);
             grid.add(head, column, 0);
