@@ -154,7 +154,9 @@ record LessonCommands(
                         commands.scope() == Scope.EXERCISE
                                 ? exercises.page().hasHint()
                                 : !LessonTools.nextHint(model).isEmpty());
-        commands.on(Command.START_OVER).runs(() -> lessons.goTo(1, 1)).when(this::isPlayed);
+        commands.on(Command.START_OVER)
+                .runs(() -> lessons.goTo(1, 1))
+                .when(() -> isPlayed() || model.isTask());
         commands.on(Command.SKIP).runs(lessons::startNext).when(lessons::hasNext);
         commands.on(Command.AUTO)
                 .runs(model.auto()::toggle)

@@ -378,6 +378,15 @@ public final class VitrineWindow implements AutoCloseable {
         connectBars();
     }
 
+    /// Otherwise the button that led to the panels would keep the focus, and Space would press it.
+    private void focusStage() {
+        if (view.stage().getScene() == null) {
+            // The stage is in the scene only when the pane around it has its skin.
+            regions.frame().applyCss();
+        }
+        view.stage().requestFocus();
+    }
+
     private GlossaryPanel glossary(StageRecordings stages) {
         return new GlossaryPanel(
                 lesson, list.catalogueProperty(), stages, file -> lessons.start(file, 1));
@@ -434,8 +443,7 @@ public final class VitrineWindow implements AutoCloseable {
         tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
         layout.onOpen(challenges::refresh);
         layout.onExplore(lecture::end);
-        // Otherwise the button that led here would keep the focus, and Space would press it.
-        layout.onExplore(view.stage()::requestFocus);
+        layout.onExplore(this::focusStage);
         modes.currentProperty()
                 .subscribe(mode -> {
                     if (mode.isTaskInFreePlay()) {
@@ -602,8 +610,7 @@ public final class VitrineWindow implements AutoCloseable {
 
     /// A still picture has no cluster, but shows these buttons as they are while one runs.
     public void showButtonsAsInARun() {
-        for (Command each :
-                List.of(Command.PAUSE, Command.SPEED, Command.START_OVER, Command.SKIP)) {
+        for (Command each : List.of(Command.PAUSE, Command.SPEED, Command.SKIP)) {
             commandSet.on(each).when(() -> true);
         }
     }

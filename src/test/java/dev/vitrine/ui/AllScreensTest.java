@@ -169,7 +169,8 @@ final class AllScreensTest {
             check(menu.getId());
             for (MenuItem item : Fx.on(() -> List.copyOf(menu.getItems()))) {
                 if (item instanceof Menu submenu && !submenu.isDisable()) {
-                    screens.run(submenu::show);
+                    open.clickInMenus(submenu.getId());
+                    Await.until(submenu.getId(), () -> submenu.isShowing() && menus().size() == 2);
                     check("submenu " + submenu.getId());
                     screens.run(submenu::hide);
                 }

@@ -191,6 +191,22 @@ final class OpenWindow implements AutoCloseable {
     }
 
     void clickBroker(int node) {
+        // While the columns make room for a new broker, its neighbour lies over it.
+        Await.until(
+                "broker " + node + " alone in its place",
+                () -> {
+                    DrawnElement card = window.stage().drawing().element("broker-" + node);
+                    return card != null
+                            && window.stage().drawing().elements().stream()
+                                    .filter(each ->
+                                            each.role() == DrawnElement.Role.BROKER
+                                                    && !each.equals(card))
+                                    .noneMatch(each ->
+                                            each.bounds()
+                                                    .contains(
+                                                            card.bounds().x() + NAME.getX(),
+                                                            card.bounds().y() + NAME.getY()));
+                });
         click(window.stage(), "broker-" + node, NAME);
     }
 

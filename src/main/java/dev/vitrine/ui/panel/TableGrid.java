@@ -28,6 +28,9 @@ final class TableGrid extends VBox {
     /// Minimum width of a number column, in letters.
     private static final int LETTERS_MIN = 6;
 
+    /// Minimum width of a text column between two others, in letters.
+    private static final int TEXT_LETTERS_MIN = 8;
+
     private final Label heading = PanelParts.heading("");
     private final GridPane grid = new GridPane();
     private final Label more = new Label();
@@ -124,7 +127,8 @@ final class TableGrid extends VBox {
     }
 
     private double columnLetters(int column) {
-        return Math.max(LETTERS_MIN, columns.get(column).length());
+        return Math.max(
+                isNumber(column) ? LETTERS_MIN : TEXT_LETTERS_MIN, columns.get(column).length());
     }
 
     /// Separates a text from a number on its left.
