@@ -328,22 +328,33 @@ public final class StageMeasure {
             // The halo of a button is translucent, and no frame.
             case Shape.Plate plate ->
                     plate.edge() != null
-                            && plate.box().overlaps(box)
+                            && overlapsWithinCorners(plate, box)
                             && drawing.shapes().contains(plate);
             default -> false;
         };
     }
 
+    /// A box that reaches only into the tip of a rounded corner does not touch the plate.
+    private static boolean overlapsWithinCorners(Shape.Plate plate, Box box) {
+        Box all = plate.box();
+        double tip = plate.radius() * (1 - Math.sqrt(0.5));
+        return new Box(all.x() + tip, all.y(), all.width() - 2 * tip, all.height()).overlaps(box)
+                || new Box(all.x(), all.y() + tip, all.width(), all.height() - 2 * tip)
+                        .overlaps(box);
+    }
+
     /// A message if a broker or a log has moved since the earlier picture, or the cells have
-    /// changed their width. Empty if a broker was added or removed, or if the pictures have no log
-    /// in common. Cells may get wider for offsets with more digits than a layout plans for: how far
-    /// a producer with a rate gets depends on the computer.
+    /// changed their width. Empty if a broker was added or removed, if the pictures have no log in
+    /// common, or if the only inset now shows another partition, whose row must then grow. Cells
+    /// may get wider for offsets with more digits than a layout plans for: how far a producer with
+    /// a rate gets depends on the computer.
     public Optional<String> jumpSince(StageMeasure before) {
         Set<String> logs = places(Role.REPLICA).keySet();
         Set<String> logsBefore = before.places(Role.REPLICA).keySet();
         boolean hasOtherLogs =
                 !logs.isEmpty() && !logsBefore.isEmpty() && Collections.disjoint(logs, logsBefore);
         if (hasOtherLogs
+                || hasOtherInset(before)
                 || !before.places(Role.BROKER).keySet().equals(places(Role.BROKER).keySet())) {
             return Optional.empty();
         }
@@ -369,6 +380,18 @@ public final class StageMeasure {
                                 .map(width ->
                                         "the cells have changed their width from %d to %d pixels"
                                                 .formatted(Math.round(width), Math.round(now))));
+    }
+
+    private boolean hasOtherInset(StageMeasure before) {
+        List<String> now = insets();
+        return now.size() == 1 && before.insets().size() == 1 && !now.equals(before.insets());
+    }
+
+    private List<String> insets() {
+        return drawing.elements().stream()
+                .filter(each -> each.value() instanceof Owners.Inset)
+                .map(DrawnElement::id)
+                .toList();
     }
 
     /// `orders-0 on broker 1` for the element `replica-orders-0@1`.
