@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import static dev.vitrine.support.text.Texts.say;
+
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.command.LanguageButton;
@@ -25,7 +27,7 @@ final class CourseTools {
     CourseTools(CommandSet commands) {
         back = commands.attach(Command.BACK, new Button());
         back.setId("leave-course");
-        LiveText.keep(back.textProperty(), () -> "‹ " + Command.BACK.text());
+        LiveText.keep(back.textProperty(), () -> "‹ " + say("Back"));
         glossary = commands.toggle(Command.GLOSSARY);
         language = new LanguageButton(commands);
     }

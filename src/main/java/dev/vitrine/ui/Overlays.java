@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import static dev.vitrine.support.text.Texts.english;
+
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.model.projection.news.Headline;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -9,14 +11,19 @@ import dev.vitrine.ui.panel.AboutSheet;
 import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.panel.DiscardSheet;
 import dev.vitrine.ui.panel.KeysSheet;
+import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.TimingsSheet;
 import dev.vitrine.ui.panel.UnsavedSheet;
 import dev.vitrine.ui.panel.WhySheet;
+import dev.vitrine.ui.theme.PanelIcon;
 
 import javafx.geometry.Insets;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +69,15 @@ final class Overlays {
         layer.setVisible(true);
     }
 
+    /// Puts a button for closing beside the title of a sheet, which is its first node.
+    private VBox withCloseButton(VBox titled) {
+        Button close = PanelParts.iconButton(PanelIcon.CROSS, english("Close"), this::hideSheet);
+        close.setId("close-sheet");
+        Node title = titled.getChildren().removeFirst();
+        titled.getChildren().addFirst(new BorderPane(null, null, close, null, title));
+        return titled;
+    }
+
     /// @return whether a sheet was shown
     private boolean hideSheet() {
         boolean wasShown = sheet != null;
@@ -80,7 +96,7 @@ final class Overlays {
         } else {
             KeysSheet keys = new KeysSheet(isLecture);
             keys.setOnMouseClicked(event -> hideSheet());
-            show(keys);
+            show(withCloseButton(keys));
         }
     }
 
@@ -102,11 +118,11 @@ final class Overlays {
     }
 
     void showAbout() {
-        show(new AboutSheet());
+        show(withCloseButton(new AboutSheet()));
     }
 
     void showTimings() {
-        show(new TimingsSheet(this::start));
+        show(withCloseButton(new TimingsSheet(this::start)));
     }
 
     private void start(TimingPreset timings) {

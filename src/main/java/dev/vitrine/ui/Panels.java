@@ -188,12 +188,10 @@ final class Panels {
                                 timeBar,
                                 drawer.focusTarget());
         followPreferences(frame);
-        frame.heightProperty().subscribe(high -> drawer.room(high.doubleValue()));
-        Runnable fit =
-                () -> drawer.others(top.getHeight() + bars.getHeight() + news.bar().getHeight());
-        news.bar().heightProperty().subscribe(fit);
-        top.heightProperty().subscribe(fit);
-        bars.heightProperty().subscribe(fit);
+        regions.root().heightProperty().subscribe(high -> drawer.room(high.doubleValue()));
+        List<Region> others = List.of(regions.bars(), top, news.bar(), bars);
+        Runnable fit = () -> drawer.others(others.stream().mapToDouble(Region::getHeight).sum());
+        others.forEach(each -> each.heightProperty().subscribe(fit));
     }
 
     /// Positions the right panel: the record panel while it is open, or else the inspector. A panel

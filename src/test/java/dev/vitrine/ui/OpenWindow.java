@@ -239,9 +239,8 @@ final class OpenWindow implements AutoCloseable {
         }
     }
 
-    /// Turns on View, All details.
+    /// Turns on *All details*.
     void showAllDetails() {
-        click("#look");
         click("#show-details");
     }
 

@@ -7,7 +7,6 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
 
 import javafx.scene.control.Menu;
-import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 
 import org.junit.jupiter.api.Tag;
@@ -50,9 +49,7 @@ final class PuzzleMenuTest {
     }
 
     private static List<String> items(OpenWindow open) {
-        return open.window().scene().getRoot().lookupAll(".menu-button").stream()
-                .flatMap(button -> ((MenuButton) button).getItems().stream())
-                .filter(item -> "puzzles".equals(item.getId()))
+        return Menus.find(open.window().scene(), "puzzles").stream()
                 .flatMap(menu -> ((Menu) menu).getItems().stream())
                 .map(MenuItem::getText)
                 .toList();

@@ -72,8 +72,7 @@ final class ReviewJourneyTest {
             assertThat(lesson.questionProperty().get()).isEqualTo(answered);
             assertThat(List.of(text("#verdict"), text("#sentence"))).isEqualTo(read);
             assertThat(logEnd()).isEqualTo(second).isGreaterThan(first);
-            assertThat(open.window().layout().view().lookup("#step-1-2").getStyleClass())
-                    .contains("v-step-here");
+            assertThat(open.node("#step-1-2").getStyleClass()).contains("v-step-here");
             return true;
         });
         open.click(open.window().layout().stage(), "kill-1");

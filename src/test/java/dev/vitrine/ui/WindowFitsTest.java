@@ -7,6 +7,8 @@ import dev.vitrine.Sweep;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.ui.command.Command;
+import dev.vitrine.ui.command.Handlers;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.panel.Drawer;
@@ -233,7 +235,7 @@ class WindowFitsTest {
                     window.drawer().height(0);
                     return found;
                 });
-        assertThat(heights).containsExactly(376.0, 172.0, 222.0);
+        assertThat(heights).containsExactly(366.0, 172.0, 222.0);
     }
 
     @Test
@@ -334,7 +336,7 @@ class WindowFitsTest {
     void aFormsFieldsEndWhereItsButtonsDo() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
-            Menus.item(window.scene(), "addFault").fire();
+            Handlers.force(window.commands(), Command.ADD_FAULT);
             CannedWindow.settle(window);
             assertThat(right("#links-from")).isCloseTo(right("#links-submit"), within(1.0));
             return true;
@@ -345,7 +347,7 @@ class WindowFitsTest {
     void aFormStaysAsWideAsItIsWhenSomethingIsWrong() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
-            Menus.item(window.scene(), "addTopic").fire();
+            Handlers.force(window.commands(), Command.ADD_TOPIC);
             CannedWindow.settle(window);
             double before = ((Region) node("#add-topic")).getWidth();
             ((TextField) node("#add-topic-name")).setText("or ders?");
@@ -361,7 +363,7 @@ class WindowFitsTest {
     void aFormThatIsOpenDoesNotWidenASmallerWindow() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
-            Menus.item(window.scene(), "addConsumer").fire();
+            Handlers.force(window.commands(), Command.ADD_CONSUMER);
             CannedWindow.settle(window);
             show(1_024, 768, 100, false);
             assertThat(beyond(1_024)).isEmpty();
@@ -418,7 +420,7 @@ class WindowFitsTest {
     void aBoxOfChoicesHasRoomForWhatHangsBelowTheLine() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
-            Menus.item(window.scene(), "addFault").fire();
+            Handlers.force(window.commands(), Command.ADD_FAULT);
             CannedWindow.settle(window);
             ListCell<?> chosen =
                     row("#links-from").getChildrenUnmodifiable().stream()

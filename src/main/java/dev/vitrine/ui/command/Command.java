@@ -194,7 +194,7 @@ public enum Command {
     COMPARE("time-sides", english("Compare two clusters…"), FORKING, PANELS),
     CONTINUE_CLUSTER("continue-cluster", english("Continue an earlier cluster"), CLUSTERS, WINDOW),
     DELETE_CLUSTER("delete-cluster", english("Delete an earlier cluster"), CLUSTERS, WINDOW),
-    WATCH("watch-cluster", english("Watch a cluster…"), CLUSTERS, WINDOW),
+    WATCH("watch-cluster", english("Watch a real cluster…"), CLUSTERS, WINDOW),
     TIMINGS("timings", english("Timings…"), CLUSTERS, PANELS),
 
     LESSONS("all-lessons", english("All lessons"), PLACES, WINDOW, shortcut(KeyCode.L)),
@@ -207,7 +207,7 @@ public enum Command {
     PUZZLES("puzzles", english("Break it"), PLACES, WINDOW),
     COURSES("courses", english("Courses and plans"), PLACES, WINDOW),
     EXPLORE_FREELY("explore", english("Explore freely"), PLACES, WINDOW),
-    BACK("back-to-work", english("Back"), PLACES, with(PANELS, COURSE)),
+    BACK("back-to-work", english("Back to where you were"), PLACES, with(PANELS, COURSE)),
     GO_ON(
             "go-on",
             english("Go on"),
@@ -225,7 +225,7 @@ public enum Command {
     AUTO("auto-play", english("Let the lesson play by itself (Auto)"), PRESENTING, LESSON_VIEW),
     PRESENT(
             "present",
-            english("Show the lesson to a class"),
+            english("Show the lesson to a class, on the full screen"),
             PRESENTING,
             with(STAGE, LECTURE),
             key(KeyCode.F5)),

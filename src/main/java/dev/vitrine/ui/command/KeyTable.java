@@ -20,9 +20,9 @@ public final class KeyTable {
         return List.of(
                 section(say("Everywhere"), KeyTable::isEverywhere),
                 section(say("In a lesson"), KeyTable::isOfLesson),
-                section(say("Selected item"), each -> isOfPanels(each) && isOfSelection(each)),
                 ofDrawings(),
-                section(say("With all panels"), each -> isOfPanels(each) && !isOfSelection(each)),
+                section(say("Explore freely"), each -> isOfPanels(each) && !isOfSelection(each)),
+                section(say("Selected item"), each -> isOfPanels(each) && isOfSelection(each)),
                 ofSpeaker());
     }
 

@@ -65,6 +65,8 @@ final class MoveButtons extends FlowPane {
             List<MoveButton.Move> all = move.moves(offers);
             String refusal = refusal(all);
             button.setText(move.text(offers) + (all.size() > 1 ? " ▾" : ""));
+            // While the cluster starts, a button has no more than the name of its client or topic.
+            button.setVisible(!all.isEmpty() || !move.text(offers).equals(move.name()));
             button.pseudoClassStateChanged(REFUSED, !refusal.isEmpty());
             if (!refusal.equals(Objects.requireNonNullElse(button.getAccessibleHelp(), ""))) {
                 button.setAccessibleHelp(refusal);

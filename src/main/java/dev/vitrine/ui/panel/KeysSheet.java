@@ -18,8 +18,11 @@ import java.util.List;
 /// The help page that lists the keys of all commands.
 @SuppressWarnings("NullAway.Init")
 public final class KeysSheet extends VBox {
-    private static final double KEYS_WIDTH = 150;
-    private static final double ROW_GAP = 3;
+    private static final double KEYS_WIDTH = 80;
+    private static final double ROW_GAP = 2;
+
+    /// The lines of a column that fit into a small window.
+    private static final int LINES_MAX = 27;
 
     @FXML private FlowPane columns;
     @FXML private Label onMac;
@@ -34,10 +37,9 @@ public final class KeysSheet extends VBox {
         }
         List<KeyTable.Section> sections =
                 isLecture ? List.of(KeyTable.ofLecture()) : KeyTable.sections();
-        int half = sections.stream().mapToInt(each -> each.rows().size()).sum() / 2;
         GridPane column = addColumn();
         for (KeyTable.Section section : sections) {
-            if (column.getRowCount() > half) {
+            if (column.getRowCount() + 1 + section.rows().size() > LINES_MAX) {
                 column = addColumn();
             }
             Label title = PanelParts.label(section.title(), Styles.STRONG, "v-keys-title");
