@@ -146,11 +146,8 @@ final class KeyboardJourneyTest {
         return Fx.on(() -> {
             Node wanted = scene(id);
             Node owner = open.window().scene().getFocusOwner();
-            return owner != null
-                    && owner.getParent() == wanted.getParent()
-                    && owner != wanted
-                    && owner.getParent().getChildrenUnmodifiable().indexOf(owner)
-                            < owner.getParent().getChildrenUnmodifiable().indexOf(wanted);
+            List<Node> part = RandomInputs.shown(wanted.getParent()).toList();
+            return part.contains(owner) && part.indexOf(owner) < part.indexOf(wanted);
         });
     }
 

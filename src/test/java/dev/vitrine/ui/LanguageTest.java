@@ -28,6 +28,7 @@ final class LanguageTest {
     @Test
     void everyTextChangesAtOnceAndBack() {
         WindowParts window = open();
+        speak(window, "en");
         List<String> english = texts(window);
         speak(window, "de");
         List<String> german = texts(window);
@@ -74,10 +75,14 @@ final class LanguageTest {
     }
 
     private static void speak(WindowParts window, String language) {
+        // The menus have the puzzles and the plans of the list, which is read in the background.
+        boolean[] isListed = {false};
         Fx.on(() -> {
+            window.lessonList().catalogueProperty().subscribe((_, _) -> isListed[0] = true);
             window.lessonList().setLanguage(language);
             return true;
         });
+        Await.until("the list of lessons", () -> isListed[0]);
     }
 
     /// The texts that only one of them has.

@@ -167,6 +167,8 @@ final class LessonControlsTest {
                         .filter(Labeled.class::isInstance)
                         .map(Labeled.class::cast)
                         .filter(each -> String.valueOf(each.getText()).contains("_"))
+                        // The menu bar has mnemonics on purpose.
+                        .filter(each -> !each.getText().startsWith("_"))
                         .toList();
         assertThat(controls).isNotEmpty().filteredOn(Labeled::isMnemonicParsing).isEmpty();
     }

@@ -26,6 +26,7 @@ import dev.vitrine.ui.model.LessonModel.Prompt;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.Pane;
@@ -140,13 +141,10 @@ final class LessonFitsTest {
                     window.lesson()
                             .begin(library.read(library.find("kill-the-leader").orElseThrow()));
                     CannedWindow.settle(window);
-                    return window
-                            .scene()
-                            .lookup("#toolbar")
-                            .lookupAll(".button, .toggle-button, .menu-button")
-                            .stream()
+                    return RandomInputs.shown(window.scene().lookup("#toolbar"))
                             .filter(each ->
-                                    Menus.isShown(each) && !each.getStyleClass().contains("v-step"))
+                                    each instanceof ButtonBase
+                                            && !each.getStyleClass().contains("v-step"))
                             .toList();
                 });
         assertThat(buttons)

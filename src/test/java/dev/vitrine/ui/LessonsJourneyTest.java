@@ -8,11 +8,13 @@ import dev.vitrine.lesson.ShippedPrograms;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.ui.command.MenuGroup;
 import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.model.LessonModel;
 
+import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;
-import javafx.scene.control.RadioMenuItem;
+import javafx.scene.control.Menu;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,7 +76,9 @@ final class LessonsJourneyTest {
     }
 
     private static boolean isChosen(OpenWindow open, String item) {
-        return ((RadioMenuItem) Menus.item(open.window().scene(), item)).isSelected();
+        Menu view = Menus.bar(open.window().scene()).getMenus().get(MenuGroup.Title.VIEW.ordinal());
+        return Menus.all(Menus.itemsOf(view))
+                .anyMatch(each -> item.equals(each.getId()) && ((CheckMenuItem) each).isSelected());
     }
 
     private static boolean tells(LessonModel lesson, Lesson scenario, int chapter) {

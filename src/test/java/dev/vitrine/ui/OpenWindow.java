@@ -8,6 +8,7 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.catalogue.CourseCards;
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
@@ -442,7 +443,12 @@ final class OpenWindow implements AutoCloseable {
 
     /// Chooses the item of a menu, without the mouse.
     void choose(String item) {
-        Await.until("the item " + item, () -> Menus.find(window.scene(), item).isPresent());
+        Await.until(
+                "the item " + item + " not grey",
+                () ->
+                        Stream.of(Command.values())
+                                .filter(each -> each.id().equals(item))
+                                .allMatch(window.commands()::isPossible));
         Fx.on(() -> {
             ScaledRoot.settle(window.scene());
             Menus.item(window.scene(), item).fire();

@@ -9,6 +9,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Control;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.text.Text;
@@ -50,7 +51,12 @@ final class ScreenTexts {
             add(control.getTooltip().getText());
         }
         if (node instanceof MenuButton menu) {
-            menu.getItems().forEach(each -> add(each.getText()));
+            Menus.itemsOf(menu).forEach(each -> add(each.getText()));
+        }
+        if (node instanceof MenuBar bar) {
+            bar.getMenus()
+                    .forEach(menu ->
+                            Menus.all(Menus.itemsOf(menu)).forEach(each -> add(each.getText())));
         }
         switch (node) {
             case Labeled labeled -> add(labeled.getText());

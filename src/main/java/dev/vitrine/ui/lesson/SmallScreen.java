@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /// content is laid out, by a [StripGauge].
 public final class SmallScreen {
     /// In pixels, as the style sheet makes it.
-    private static final double BARS_HEIGHT = 61;
+    private static final double BARS_HEIGHT = 58;
 
     /// The size of the screen in pixels: a small laptop, or a projector.
     public static final int WIDTH = 1_280;

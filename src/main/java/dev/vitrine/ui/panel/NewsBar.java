@@ -28,7 +28,7 @@ import java.util.List;
 ///    resized.
 public final class NewsBar extends Region {
     /// The height for two lines of the sentence and one line below them.
-    private static final double HEIGHT = 96;
+    private static final double HEIGHT = 95;
 
     /// The height for those three lines in the smaller font of a small window.
     private static final double SMALL_HEIGHT = 73;

@@ -2,6 +2,7 @@ package dev.vitrine.picture.signs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Box;
@@ -108,6 +109,55 @@ class StageMeasureTest {
             write(110, "dead");
         }
         assertThat(measure().faults()).containsExactly("'dead' seems to belong to broker 2");
+    }
+
+    /// `play --check` prints these warnings.
+    @Test
+    void anAuthorIsToldTheFaultsOfAGrid() {
+        for (int each = 1; each <= 3; each++) {
+            Box column = new Box(300 * each - 300, 0, 290, 600);
+            drawing.add(
+                    new DrawnElement(
+                            "broker-" + each,
+                            DrawnElement.Role.BROKER,
+                            "",
+                            "",
+                            "",
+                            column,
+                            new Subject.OfNode(each)));
+            Subject.OfPartition partition = new Subject.OfPartition("orders", each - 1);
+            Box row = new Box(0, 60 * each, 900, 60);
+            drawing.add(
+                    new DrawnElement(
+                                    "row-" + each,
+                                    DrawnElement.Role.PARTITION,
+                                    "",
+                                    "",
+                                    "",
+                                    row,
+                                    partition)
+                            .with(new Owners.Row(partition)));
+        }
+        try (var _ = drawing.as(ShapeKey.ofCell(new TopicPartition("orders", 0), 1, 0))) {
+            drawing.add(
+                    new Shape.Plate(new Box(320, 70, 40, 30), 4, PAINT, null, 0, Shape.Dash.SOLID));
+        }
+
+        assertThat(new StageMeasure(drawing.drawing(900, 600)).warnings())
+                .extracting(each -> each.substring(0, each.indexOf(". Refer to fewer signs")))
+                .containsExactly(
+                        "a record of broker 1 stands in the column of broker 2",
+                        "the rows take only 40 % of the stage's height");
+    }
+
+    @Test
+    void aTextInTheTipOfARoundCornerIsNotCrossed() {
+        write(20, "stored");
+        Box letters = drawing.drawing(200, 100).labels().getFirst().box().inset(2.5);
+        Box ring = new Box(letters.right() - 1, letters.bottom() - 1, 60, 24);
+        drawing.add(new Shape.Plate(ring, 8, null, PAINT, 1, Shape.Dash.SOLID));
+
+        assertThat(measure().faults()).isEmpty();
     }
 
     private static StageMeasure brokersAt(double... tops) {

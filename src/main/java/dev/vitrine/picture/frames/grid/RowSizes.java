@@ -111,7 +111,9 @@ record RowSizes(
         private double leastPitch(int count) {
             double good = LargeRow.good(sizes);
             double free = pitch(count, THIN_MIN);
-            boolean isTight = fits(count) && (count > 1 || rows == 1);
+            // An inset gives up a line before the grid would scroll it out of view.
+            boolean wouldScroll = hasInsets && !isNarrow && free < good;
+            boolean isTight = fits(count) && (count > 1 || rows == 1 || wouldScroll);
             return isTight
                     ? Math.min(good, Math.max(sizes.getFirst().height(), free))
                     : singleLargeRowPitch(free, good);
