@@ -24,7 +24,8 @@ public final class Await {
                     @Override
                     public void handle(long now) {
                         try {
-                            if (condition.getAsBoolean()) {
+                            // A condition may act, so it must not run again once it has held.
+                            if (!seen.isDone() && condition.getAsBoolean()) {
                                 seen.complete(true);
                             }
                         } catch (RuntimeException | AssertionError e) {

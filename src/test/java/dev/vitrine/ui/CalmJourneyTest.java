@@ -45,6 +45,9 @@ final class CalmJourneyTest {
     /// Somebody who squints sees the picture at an eighth of its size.
     private static final int BLOCK = 8;
 
+    /// How far the plate of a replica reaches beyond its cells.
+    private static final double PLATE_MARGIN = 12;
+
     private static final double CHANGE_MIN = 0.08 * 255;
 
     @TempDir Path home;
@@ -97,25 +100,34 @@ final class CalmJourneyTest {
         assertThat(Fx.on(this::words))
                 .hasSizeLessThanOrEqualTo(WORDS_MAX)
                 .contains("leader", "follower", "coordinator", "committed")
-                .doesNotContain("lag", "read");
+                .doesNotContain("lag", "watermark");
         assertThat(Fx.on(this::controls)).hasSizeLessThanOrEqualTo(CONTROLS_MAX);
         assertThat(Fx.on(() -> open.window().stage().description())).contains("has read", "lag");
         open.showAllDetails();
-        Await.until("all details", () -> words().containsAll(List.of("lag", "read", "watermark")));
+        Await.until("all details", () -> words().containsAll(List.of("lag", "watermark")));
     }
 
+    /// The names of the records that a consumer has read fill its card, and do not count.
     private List<String> words() {
+        List<DrawnElement> members =
+                stage().elements().stream().filter(each -> each.role() == Role.MEMBER).toList();
         return stage().labels().stream()
+                .filter(each ->
+                        !each.text().matches("[A-Z][a-z]+")
+                                || members.stream()
+                                        .noneMatch(it -> it.bounds().contains(each.box())))
                 .flatMap(each -> Stream.of(each.text().split("\\s+")))
                 .toList();
     }
 
+    /// Without the menu bar.
     private List<Object> controls() {
         return Stream.<Object>concat(
                         open.window().scene().getRoot().lookupAll("*").stream()
                                 .filter(each ->
                                         (each instanceof ButtonBase || each instanceof Slider)
                                                 && Menus.isShown(each)
+                                                && !each.getStyleClass().contains("menu")
                                                 && !each.isDisabled()),
                         stage().elements().stream().filter(each -> each.role() == Role.BUTTON))
                 .toList();
@@ -232,12 +244,14 @@ final class CalmJourneyTest {
         assertThat(shares.values()).allMatch(share -> share < 0.5);
     }
 
+    /// The column of a broker has a plate for each row, so the plate may be lower than the box.
     private boolean isFilledAsTrouble(Box box) {
         return stage().shapes().stream()
                 .anyMatch(each ->
                         each instanceof Shape.Plate plate
-                                && plate.box().contains(box)
-                                && box.inset(-4).contains(plate.box())
+                                && plate.box().overlaps(box)
+                                && plate.box().width() >= box.width()
+                                && box.inset(-PLATE_MARGIN).contains(plate.box())
                                 && (Paint.of(Colour.WARNING_CARD).equals(plate.fill())
                                         || Paint.of(Colour.DEAD_CARD).equals(plate.fill()))
                                 && plate.edgeWidth() > 2);

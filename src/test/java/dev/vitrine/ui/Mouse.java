@@ -1,11 +1,9 @@
 package dev.vitrine.ui;
 
 import javafx.geometry.Point2D;
-import javafx.geometry.Rectangle2D;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
-import javafx.stage.PopupWindow;
 import javafx.stage.Window;
 
 import org.testfx.util.WaitForAsyncUtils;
@@ -68,29 +66,11 @@ final class Mouse {
 
     private static Point2D clickAt(Point2D at) {
         hideTooltips();
-        focusWindowAt(at);
         Robot robot = new Robot();
         robot.mouseMove(at);
         robot.mouseClick(MouseButton.PRIMARY);
         lastClick = at;
         return at;
-    }
-
-    /// A desktop focuses a window before it gets the press, and the menu bar needs that. Without a
-    /// display, a closed popup can leave no window focused.
-    private static void focusWindowAt(Point2D at) {
-        if (Window.getWindows().stream()
-                .noneMatch(each -> each instanceof PopupWindow || each.isFocused())) {
-            Window.getWindows().stream()
-                    .filter(each ->
-                            new Rectangle2D(
-                                            each.getX(),
-                                            each.getY(),
-                                            each.getWidth(),
-                                            each.getHeight())
-                                    .contains(at))
-                    .forEach(Window::requestFocus);
-        }
     }
 
     /// On a slow machine a tooltip opens on the way, and may cover the target.
