@@ -244,14 +244,15 @@ final class CalmJourneyTest {
         assertThat(shares.values()).allMatch(share -> share < 0.5);
     }
 
-    /// The column of a broker has a plate for each row, so the plate may be lower than the box.
+    /// The column of a broker has a plate for each row, and the plate of a replica is higher than
+    /// its cells. So only the width must be the same.
     private boolean isFilledAsTrouble(Box box) {
         return stage().shapes().stream()
                 .anyMatch(each ->
                         each instanceof Shape.Plate plate
                                 && plate.box().overlaps(box)
                                 && plate.box().width() >= box.width()
-                                && box.inset(-PLATE_MARGIN).contains(plate.box())
+                                && plate.box().width() <= box.width() + 2 * PLATE_MARGIN
                                 && (Paint.of(Colour.WARNING_CARD).equals(plate.fill())
                                         || Paint.of(Colour.DEAD_CARD).equals(plate.fill()))
                                 && plate.edgeWidth() > 2);
