@@ -150,7 +150,7 @@ public final class VitrineWindow implements AutoCloseable {
     private final UnsavedNotice unsaved;
     private final UnsavedWork work;
     private final WindowScope scope;
-    final FileOpener opener;
+    private final FileOpener opener;
 
     /// The glossary over the panels. The lesson view has its own.
     final GlossaryPanel glossary;

@@ -7,7 +7,6 @@ import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Look;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.panel.OfferMenu;
 import dev.vitrine.ui.theme.Theme;
 import dev.vitrine.ui.view.timeline.TimelineView;
 
@@ -17,6 +16,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.image.Image;
 import javafx.scene.image.WritableImage;
 import javafx.scene.input.KeyCode;
+import javafx.stage.PopupWindow;
 import javafx.stage.Window;
 
 import java.io.IOException;
@@ -119,25 +119,24 @@ final class ManualPictures {
         Picture.write(picture, FOLDER.resolve(name + ".png"));
     }
 
-    /// A menu is a window of its own.
+    /// A menu and its note are windows of their own.
     private static Image withMenu(WindowParts window) {
         WritableImage all = window.scene().snapshot(null);
-        Window menu =
-                Window.getWindows().stream()
-                        .filter(OfferMenu.class::isInstance)
-                        .findFirst()
-                        .orElseThrow();
-        Image its = menu.getScene().snapshot(null);
-        Point2D at = window.scene().getRoot().screenToLocal(menu.getX(), menu.getY());
-        all.getPixelWriter()
-                .setPixels(
-                        (int) at.getX(),
-                        (int) at.getY(),
-                        (int) its.getWidth(),
-                        (int) its.getHeight(),
-                        its.getPixelReader(),
-                        0,
-                        0);
+        for (Window each : Window.getWindows()) {
+            if (each instanceof PopupWindow) {
+                Image its = each.getScene().snapshot(null);
+                Point2D at = window.scene().getRoot().screenToLocal(each.getX(), each.getY());
+                all.getPixelWriter()
+                        .setPixels(
+                                (int) at.getX(),
+                                (int) at.getY(),
+                                (int) its.getWidth(),
+                                (int) its.getHeight(),
+                                its.getPixelReader(),
+                                0,
+                                0);
+            }
+        }
         return all;
     }
 

@@ -8,8 +8,11 @@ import dev.vitrine.ui.Fx;
 
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCodeCombination;
+import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 
@@ -109,6 +112,16 @@ final class KeysTest {
                                     .flatMap(row -> row.keys().stream()))
                     .contains("Cmd Z", "Cmd Shift Z", "Cmd S", "Cmd +", "Cmd −")
                     .noneMatch(key -> key.contains("Ctrl"));
+            List<MenuItem> items =
+                    MenuItems.ofGroups(
+                            new CommandSet(() -> Scope.EXPLORE),
+                            List.of(MenuGroup.UNDOING, MenuGroup.FAULTS));
+            assertThat(items.getFirst().getAccelerator())
+                    .isEqualTo(new KeyCodeCombination(KeyCode.Z, KeyCombination.META_DOWN));
+            assertThat(items)
+                    .filteredOn(each -> "Kill it (K)".equals(each.getText()))
+                    .singleElement()
+                    .matches(each -> each.getAccelerator() == null);
         } finally {
             System.setProperty("os.name", real);
         }
