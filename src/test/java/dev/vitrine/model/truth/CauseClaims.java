@@ -157,6 +157,14 @@ final class CauseClaims {
                 (it, truth) -> truth.hasLag(it.word(1), it.number(2)));
         claims.add(
                 "cause",
+                "The group @ has no commit for (.*)\\. In its other partitions, the lag is #",
+                (it, truth) ->
+                        Stream.of(it.word(2).split("[, ]+"))
+                                        .filter(truth.history.partitions::containsKey)
+                                        .allMatch(id -> truth.committed(it.word(1), id) < 0)
+                                && truth.hasLag(it.word(1), it.number(3)));
+        claims.add(
+                "cause",
                 "The group @ has no committed offset",
                 (it, truth) -> truth.history.commits.getOrDefault(it.word(1), Map.of()).isEmpty());
         claims.add(

@@ -354,10 +354,7 @@ final class AccountFold implements Copyable {
         take(id, use.from(), aborted);
         Tally.Reads reads = tallies.getOrDefault(id, Tally.NOTHING).reads();
         if (use.kind() == OffsetUse.Kind.OUT_OF_RANGE
-                || (reads != null
-                        && reads.next() == use.from()
-                        && reads.sent() == use.to()
-                        && use.records() == 0)) {
+                || (reads != null && addsNothing(use, reads))) {
             return;
         }
         change(id, each -> each.afterAnswer(use, atMs));
@@ -370,6 +367,14 @@ final class AccountFold implements Copyable {
                     use.from(),
                     atMs);
         }
+    }
+
+    /// Whether an empty answer leaves the reads as they are. It repeats the last answer, or it is
+    /// the late answer of a former leader, after the new leader has sent records.
+    private static boolean addsNothing(OffsetUse answer, Tally.Reads reads) {
+        boolean isRepeated = reads.next() == answer.from() && reads.sent() == answer.to();
+        boolean isLate = reads.untaken() > 0 && answer.from() <= reads.next();
+        return answer.records() == 0 && (isRepeated || isLate);
     }
 
     /// Notes a commit of this client. It also shows that the client has taken the records before

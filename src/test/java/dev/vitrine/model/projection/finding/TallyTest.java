@@ -75,6 +75,18 @@ final class TallyTest extends ScriptedPrograms {
         assertThat(tally("shop").storedAgain()).isZero();
     }
 
+    /// The former leader has held a fetch, and answers it after the new leader has answered.
+    @Test
+    void aLateEmptyAnswerLeavesTheRecordsOfTheAnswerBefore() {
+        openLog("orders", 0, 10);
+        join("desk", 0);
+        read("desk", OffsetUse.Kind.FETCHED, 0, 4);
+        read("desk", OffsetUse.Kind.FETCHED, 4, 10);
+        read("desk", OffsetUse.Kind.FETCHED, 4, 4);
+        read("desk", OffsetUse.Kind.FETCHED, 10, 10);
+        assertThat(tally("desk").fetched()).isEqualTo(10);
+    }
+
     @Test
     void aConsumerThatGoesBackToOneRecordLoops() {
         openLog("orders", 0, 10);
