@@ -36,15 +36,15 @@ module dev.vitrine {
             com.fasterxml.jackson.databind;
     opens dev.vitrine.cluster.workload.ledger to
             com.fasterxml.jackson.databind;
-    opens dev.vitrine.ui.film to
+    opens dev.vitrine.export.film to
             com.fasterxml.jackson.databind;
-    opens dev.vitrine.ui.web to
+    opens dev.vitrine.export.web to
             com.fasterxml.jackson.databind;
     opens dev.vitrine.cli to
             info.picocli;
     opens dev.vitrine.cli.setup to
             info.picocli;
-    opens dev.vitrine.ui to
+    opens dev.vitrine.ui.frame to
             javafx.fxml,
             javafx.graphics;
     opens dev.vitrine.ui.compare to

@@ -114,7 +114,13 @@ final class ArchitectureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"dev.vitrine.ui..", "dev.vitrine.picture..", "dev.vitrine.model.."})
+    @ValueSource(
+            strings = {
+                "dev.vitrine.ui..",
+                "dev.vitrine.export..",
+                "dev.vitrine.picture..",
+                "dev.vitrine.model.."
+            })
     void windowDoesNotUseTheEngine(String part) {
         check(
                 none(
@@ -171,7 +177,7 @@ final class ArchitectureTest {
                                         higher.toArray(String[]::new))));
             }
             higher.add(folder);
-            if (layer.equals("ui")) {
+            if (layer.equals("paint")) {
                 higher.add("javafx..");
             }
         }

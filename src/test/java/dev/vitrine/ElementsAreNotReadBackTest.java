@@ -35,7 +35,7 @@ final class ElementsAreNotReadBackTest {
                     Map.entry("Drawing id", "finds an element"),
                     Map.entry("DrawingView id", "keeps the focus from one frame to the next"),
                     Map.entry("DrawingView tip", "shows it"),
-                    Map.entry("LedgerView text", "shows it as the name of a highlight"),
+                    Map.entry("LedgerPicture text", "shows it as the name of a highlight"),
                     Map.entry(
                             "PictureFrame id",
                             "finds the elements that a term of the glossary names"),

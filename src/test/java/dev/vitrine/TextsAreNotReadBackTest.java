@@ -41,7 +41,7 @@ final class TextsAreNotReadBackTest {
                     "split");
 
     private static final List<String> PACKAGES =
-            List.of("model/projection", "ui/view", "picture", "ui/model", "run/player");
+            List.of("model/projection", "presenter", "picture", "ui/model", "run/player");
 
     /// By class: what it reads.
     private static final Map<String, String> ALLOWED =
@@ -109,14 +109,14 @@ final class TextsAreNotReadBackTest {
                     Map.entry(
                             "model.projection.snapshot.Snapshot",
                             "Kafka's name of an error, the value of acks, and names of topics"),
-                    Map.entry("ui.model.ActivityLines", "what a person searches for"),
+                    Map.entry("picture.words.History", "what a person searches for"),
                     Map.entry("ui.model.Assignors", "the choice in a form"),
                     Map.entry("ui.model.NumberInput", "a typed number, and the name of a setting"),
                     Map.entry(
                             "model.projection.snapshot.UnknownOutcome", "Kafka's names of errors"),
                     Map.entry("ui.model.ClusterStatus", "the bootstrap addresses"),
                     Map.entry("ui.model.ConfigWarnings", "the value of cleanup.policy"),
-                    Map.entry("ui.model.DiagnosisCount", "the name of an MBean"),
+                    Map.entry("presenter.DiagnosisCount", "the name of an MBean"),
                     Map.entry("picture.frames.parts.StageLogs", "the value of cleanup.policy"),
                     Map.entry(
                             "model.projection.refusal.KnownCluster",
@@ -169,7 +169,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.Naming", "what a person types"),
                     Map.entry("picture.words.OutsideClientText", "the value of acks"),
                     Map.entry("ui.model.SettingRows", "what a person searches for"),
-                    Map.entry("ui.model.SettingText", "the name of a class in a setting"),
+                    Map.entry("presenter.SettingText", "the name of a class in a setting"),
                     Map.entry("picture.scene.Addresses", "the port in bootstrap.servers"),
                     Map.entry("picture.frames.parts.CardPart", "words, to break lines"),
                     Map.entry("picture.frames.clients.ChangedLog", "Kafka's name of an exception"),
@@ -195,10 +195,17 @@ final class TextsAreNotReadBackTest {
                     Map.entry("run.player.GoalWatch", "a name in an expression"),
                     Map.entry("picture.scene.Exchange", "Kafka's name of an error"),
                     Map.entry("picture.frames.parts.WrappedPill", "words, to break lines"),
-                    Map.entry("ui.view.timeline.TimelineViewState", "what a person searches for"),
-                    Map.entry("ui.view.wire.FieldRows", "names of fields in Kafka's protocol"),
-                    Map.entry("ui.view.wire.FieldText", "names of fields in Kafka's protocol"),
-                    Map.entry("ui.view.wire.WireDrawing", "names of fields in Kafka's protocol"));
+                    Map.entry("picture.messages.TrafficSequence", "what a person searches for"),
+                    Map.entry(
+                            "picture.messages.FrameDifference",
+                            "names of fields in Kafka's protocol"),
+                    Map.entry("picture.messages.FieldText", "names of fields in Kafka's protocol"),
+                    Map.entry("picture.words.Mentions", "the names in a text, which become links"),
+                    Map.entry(
+                            "picture.messages.RequestWords", "names of fields in Kafka's protocol"),
+                    Map.entry(
+                            "picture.messages.DecidingFields",
+                            "names of fields in Kafka's protocol"));
 
     @Test
     void noTextIsReadToFindOutWhatHappened() throws IOException, URISyntaxException {

@@ -5,9 +5,9 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.file.Plans;
 import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.presenter.Catalogue;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
-import dev.vitrine.ui.model.Catalogue;
 
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

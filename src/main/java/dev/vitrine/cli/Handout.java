@@ -1,12 +1,12 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.export.handout.QuestionPage;
+import dev.vitrine.export.slide.LiveLesson;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonOutcome;
+import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.support.failure.CommandException;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.handout.QuestionPage;
-import dev.vitrine.ui.slide.LiveLesson;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,21 +1,21 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.cli.output.OutputCheck;
+import dev.vitrine.export.slide.LiveLesson;
+import dev.vitrine.export.web.CourseLinks;
+import dev.vitrine.export.web.CourseSite;
+import dev.vitrine.export.web.LessonPage;
+import dev.vitrine.export.web.PageTooLargeException;
 import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.slide.LiveLesson;
 import dev.vitrine.ui.still.CardDrawings;
 import dev.vitrine.ui.still.LessonFilming;
-import dev.vitrine.ui.web.CourseLinks;
-import dev.vitrine.ui.web.CourseSite;
-import dev.vitrine.ui.web.LessonPage;
-import dev.vitrine.ui.web.PageTooLargeException;
 
 import picocli.CommandLine;
 

@@ -1,17 +1,17 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.classroom.exercise.StarterFiles;
+import dev.vitrine.export.handout.ChallengeTranscript;
+import dev.vitrine.export.handout.HandoutPage;
+import dev.vitrine.export.handout.LessonTranscript;
+import dev.vitrine.export.handout.QuestionPage;
+import dev.vitrine.export.handout.TaskPage;
+import dev.vitrine.export.slide.PlayedLesson;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.support.failure.CommandException;
-import dev.vitrine.ui.handout.ChallengeTranscript;
-import dev.vitrine.ui.handout.HandoutPage;
-import dev.vitrine.ui.handout.LessonTranscript;
-import dev.vitrine.ui.handout.QuestionPage;
-import dev.vitrine.ui.handout.TaskPage;
-import dev.vitrine.ui.slide.PlayedLesson;
 import dev.vitrine.ui.still.LessonStage;
 
 import java.io.IOException;

@@ -7,8 +7,8 @@ import dev.vitrine.lesson.file.CourseQuestion;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.presenter.EntryText;
 import dev.vitrine.support.failure.CommandException;
-import dev.vitrine.ui.model.EntryText;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

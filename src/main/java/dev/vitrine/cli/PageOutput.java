@@ -2,9 +2,9 @@ package dev.vitrine.cli;
 
 import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.FileErrors;
+import dev.vitrine.export.web.PageFile;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
-import dev.vitrine.ui.web.PageFile;
 
 import picocli.CommandLine;
 

@@ -3,10 +3,10 @@ package dev.vitrine.cli;
 import dev.vitrine.cli.pictures.KeptPictures;
 import dev.vitrine.cli.pictures.SuiteFolder;
 import dev.vitrine.cli.pictures.WrittenPictures;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.ui.still.LessonScreenshots.Format;
 import dev.vitrine.ui.still.LessonScreenshots.Layout;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 

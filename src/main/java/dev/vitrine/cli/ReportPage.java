@@ -1,9 +1,9 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.cli.pictures.PictureArticles;
+import dev.vitrine.export.handout.Html;
+import dev.vitrine.export.web.WebPage;
 import dev.vitrine.lesson.FactResult;
-import dev.vitrine.ui.handout.Html;
-import dev.vitrine.ui.web.WebPage;
 
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.cluster.recording.Recording;
+import dev.vitrine.export.film.RunPart;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.support.failure.CommandException;
-import dev.vitrine.ui.film.RunPart;
 
 import org.jspecify.annotations.Nullable;
 

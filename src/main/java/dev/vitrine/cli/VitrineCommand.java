@@ -10,6 +10,7 @@ import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.lesson.file.Plans;
+import dev.vitrine.presenter.BuildInfo;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.saved.ClusterFile;
 import dev.vitrine.run.saved.VitrineFile;
@@ -22,7 +23,6 @@ import dev.vitrine.ui.SystemDescription;
 import dev.vitrine.ui.WindowLauncher;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.BuildInfo;
 
 import org.jspecify.annotations.Nullable;
 

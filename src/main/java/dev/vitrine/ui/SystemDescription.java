@@ -1,6 +1,6 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.ui.model.BuildInfo;
+import dev.vitrine.presenter.BuildInfo;
 
 import javafx.application.ConditionalFeature;
 import javafx.application.Platform;

@@ -1,8 +1,8 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.paint.JavaFxErrors;
 import dev.vitrine.ui.common.ScreenFit;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.draw.JavaFxErrors;
 
 import javafx.application.Application;
 import javafx.stage.Screen;

@@ -2,14 +2,19 @@ package dev.vitrine.ui;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.lesson.ShownNames;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.picture.details.logs.StageRecords;
+import dev.vitrine.presenter.AutoModel;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.support.failure.FailureLog;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.action.AddActions;
 import dev.vitrine.ui.action.FaultActions;
-import dev.vitrine.ui.action.InspectorActions;
 import dev.vitrine.ui.action.OfferActions;
+import dev.vitrine.ui.action.SettingActions;
 import dev.vitrine.ui.action.StageDrag;
 import dev.vitrine.ui.action.StageMenu;
 import dev.vitrine.ui.catalogue.CoursePage;
@@ -53,22 +58,52 @@ import dev.vitrine.ui.draw.DoubleClicks;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.draw.MenuClicks;
 import dev.vitrine.ui.edit.Sharing;
+import dev.vitrine.ui.effect.AutoRoom;
+import dev.vitrine.ui.effect.ClusterCommands;
+import dev.vitrine.ui.effect.FileCommands;
+import dev.vitrine.ui.effect.FileOpener;
+import dev.vitrine.ui.effect.LectureRoom;
+import dev.vitrine.ui.effect.LessonCommands;
+import dev.vitrine.ui.effect.LessonViewActions;
+import dev.vitrine.ui.effect.OfferPages;
+import dev.vitrine.ui.effect.RecordSender;
+import dev.vitrine.ui.effect.RunFollower;
+import dev.vitrine.ui.effect.StageClicks;
+import dev.vitrine.ui.effect.StageLinks;
+import dev.vitrine.ui.effect.TimeCommands;
+import dev.vitrine.ui.effect.ViewCommands;
+import dev.vitrine.ui.effect.WindowDirector;
 import dev.vitrine.ui.export.Films;
 import dev.vitrine.ui.export.PictureExport;
 import dev.vitrine.ui.export.TextExport;
+import dev.vitrine.ui.frame.FailureNotices;
+import dev.vitrine.ui.frame.NewsActions;
+import dev.vitrine.ui.frame.Overlays;
+import dev.vitrine.ui.frame.Panels;
+import dev.vitrine.ui.frame.RunTools;
+import dev.vitrine.ui.frame.StillPanels;
+import dev.vitrine.ui.frame.Toolbar;
+import dev.vitrine.ui.frame.UnsavedNotice;
+import dev.vitrine.ui.frame.ViewTabs;
+import dev.vitrine.ui.frame.WindowRegions;
+import dev.vitrine.ui.frame.WindowStage;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.lesson.AnswerSaving;
 import dev.vitrine.ui.lesson.LessonSidebar;
-import dev.vitrine.ui.model.AutoModel;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.model.StartingPoint;
 import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.page.Comparisons;
+import dev.vitrine.ui.page.CourseSwitch;
+import dev.vitrine.ui.page.EditorSwitch;
+import dev.vitrine.ui.page.ExerciseSwitch;
+import dev.vitrine.ui.page.FullPage;
+import dev.vitrine.ui.page.ModeParts;
+import dev.vitrine.ui.page.WindowScope;
 import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.panel.BusyNotice;
 import dev.vitrine.ui.panel.FaultForms;
-import dev.vitrine.ui.panel.InspectorPanel;
+import dev.vitrine.ui.panel.OfferSource;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.CurrentSession;
@@ -76,11 +111,15 @@ import dev.vitrine.ui.run.RunFiles;
 import dev.vitrine.ui.run.RunIncidents;
 import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.run.TimeTravel;
-import dev.vitrine.ui.view.logs.StageRecords;
+import dev.vitrine.ui.side.Place;
+import dev.vitrine.ui.side.SidePanel;
+import dev.vitrine.ui.side.Sources;
 
 import javafx.application.ConditionalFeature;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
@@ -117,7 +156,8 @@ public final class VitrineWindow implements AutoCloseable {
     final Appearance appearance;
     final FilePrompt files;
     final ViewTabs tabs;
-    private final RecordBrowser records;
+    private final RecordSender records;
+    private final OfferActions offers;
     private final LessonFocus focus;
     final Modes modes = new Modes();
     final LessonList list;
@@ -166,11 +206,11 @@ public final class VitrineWindow implements AutoCloseable {
         appearance = new Appearance(scene, root, preferences);
         files = new FilePrompt(scene::getWindow, notifications::error);
         TextExport exports = new TextExport(files, notifications);
-        tabs = new ViewTabs(view, current, exports);
-        records = new RecordBrowser(view, current, commands, notifications, tabs, bar, popovers);
+        records = new RecordSender(model, current, notifications, popovers);
+        tabs = new ViewTabs(view, current, new SidePanel(sources(exports)));
 
         // The run, and the parts that act on it.
-        focus = new LessonFocus(model, view.layout(), view.stage(), tabs.drawer()::open);
+        focus = new LessonFocus(model, view.layout(), view.stage(), tabs::choose);
         ClusterChoice choice = new ClusterChoice(options.cluster(), preferences);
         LessonLibrary translated = options.inItsLanguage(library, preferences);
         list = new LessonList(translated, preferences, lesson, commands, notifications);
@@ -197,7 +237,7 @@ public final class VitrineWindow implements AutoCloseable {
         timeBar = new TimeBar(commandSet, travel::goTo);
         films = new Films(timeBar, travel, files, commands, notifications, model, view.layout());
         FaultForms forms = new FaultForms(popovers, model, faults::apply, faults::end);
-        OfferActions offers =
+        offers =
                 new OfferActions(
                         model,
                         current,
@@ -210,10 +250,7 @@ public final class VitrineWindow implements AutoCloseable {
                                 records,
                                 popovers,
                                 forms,
-                                this::showSettings,
                                 () -> layout().explore()));
-        InspectorPanel inspector =
-                new InspectorPanel(model, new InspectorActions(model, current, records), offers);
         stageMenu = new StageMenu(view.stage(), offers);
         new StageDrag(view.stage(), offers, stageMenu).install();
 
@@ -261,7 +298,7 @@ public final class VitrineWindow implements AutoCloseable {
                         view,
                         current,
                         stageMenu::press,
-                        tabs::createPictures,
+                        tabs::showInLesson,
                         glossary(stages),
                         notifications::cover);
         sessions.setLessonLayout(layout);
@@ -335,11 +372,9 @@ public final class VitrineWindow implements AutoCloseable {
                                 .isNotEqualTo(Phase.IDLE)
                                 .and(lesson.welcomeProperty().isNull()),
                         sidebar,
-                        inspector,
-                        records,
                         tabs);
         panels.arrange(regions, notifications, news, films.bar(), timeBar, glossary);
-        regions.layouts().getChildren().addAll(layout.view(), busy);
+        regions.layouts().getChildren().addAll(tabs.besideLesson(layout.view()), busy);
         regions.root().getChildren().add(overlays.node());
         regions.root().getChildren().add(lecture.cover());
         follower =
@@ -353,7 +388,6 @@ public final class VitrineWindow implements AutoCloseable {
                         timeBar,
                         news,
                         tabs,
-                        records,
                         panels.metrics(),
                         layout,
                         unsaved);
@@ -376,6 +410,23 @@ public final class VitrineWindow implements AutoCloseable {
         bindCommandsOfCluster(forms);
         bindCommandsOfView();
         connectBars();
+    }
+
+    private Sources sources(TextExport exports) {
+        ObjectProperty<Appearance.Style> style = new SimpleObjectProperty<>();
+        appearance.onChange(style::set);
+        return new Sources(
+                view,
+                current.logs(),
+                current.ledger(),
+                commands,
+                exports,
+                this::offers,
+                new SettingActions(current),
+                () -> layout().isShown() ? lesson.names() : ShownNames.NONE,
+                () -> !layout().isShown(),
+                records::send,
+                style);
     }
 
     /// Otherwise the button that led to the panels would keep the focus, and Space would press it.
@@ -415,7 +466,7 @@ public final class VitrineWindow implements AutoCloseable {
                 .subscribe((_, isWatched) -> {
                     bar.setWatched(isWatched);
                     timeBar.setWatched(isWatched);
-                    tabs.setWatched(isWatched);
+                    tabs.drawer().offerConsole(!isWatched);
                 });
         regions.frame().visibleProperty().subscribe(view::setShown);
         regions.root()
@@ -428,7 +479,8 @@ public final class VitrineWindow implements AutoCloseable {
         tabs.console().setOnPoint(light::show);
         lesson.references().pointedProperty().subscribe(light::show);
 
-        StageClicks clicks = new StageClicks(view.stage(), commandSet, panels, records, stageMenu);
+        StageClicks clicks =
+                new StageClicks(view.stage(), commandSet, tabs, view.model(), stageMenu);
         view.layout().setOnPress(clicks::press);
         layout.shareHuesWith(view.layout());
         stageMenu.alsoOn(layout.stage(), () -> layout.isShown() && lesson.puzzle().isSolving());
@@ -437,10 +489,8 @@ public final class VitrineWindow implements AutoCloseable {
         timeCommands().bindRuns(forks, sides, toolbar.anchor());
         panels.sides().onChange(sides::choose);
         panels.sides().onOneCluster(sides::keepLeft);
-        tabs.logs().setActions(records);
-        tabs.why().setOnRecord(records::show);
-        tabs.drawer().setOnAction(stageMenu::press);
-        tabs.drawer().setOnMoment(line -> incidents.goTo(line.atMs(), line.about()));
+        StageLinks links = new StageLinks(tabs.side(), view.model());
+        view.stage().setLinks(links::of);
         layout.onOpen(challenges::refresh);
         layout.onExplore(lecture::end);
         layout.onExplore(this::focusStage);
@@ -466,7 +516,7 @@ public final class VitrineWindow implements AutoCloseable {
         bar.onTrouble(trouble -> incidents.goTo(trouble.fromMs(), trouble.about()));
         panels.zoom().detailsProperty().subscribe(bar::showDetails);
         current.newestActionProperty().subscribe(bar::showUndoAction);
-        bar.onViolated(tabs::openChecks);
+        bar.onViolated(() -> tabs.side().open(Place.CHECKS));
         bar.onCopied(notifications::info, view.model()::snapshot);
         layout.onOpen(() -> bar.backToLesson(""));
         layout.onExplore(() ->
@@ -590,12 +640,12 @@ public final class VitrineWindow implements AutoCloseable {
         notifications.error(sentence);
     }
 
-    private Scope scope() {
-        return scope.now();
+    private OfferSource offers() {
+        return offers;
     }
 
-    private void showSettings() {
-        panels.showSettings();
+    private Scope scope() {
+        return scope.now();
     }
 
     public Scene scene() {

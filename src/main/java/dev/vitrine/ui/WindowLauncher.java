@@ -3,12 +3,12 @@ package dev.vitrine.ui;
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.JavaFxErrors;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.WatchedRun;
 import dev.vitrine.ui.course.AutoPlay;
 import dev.vitrine.ui.course.FreePlay;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.draw.JavaFxErrors;
 
 import javafx.application.Application;
 

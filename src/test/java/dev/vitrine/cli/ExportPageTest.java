@@ -6,12 +6,12 @@ import dev.vitrine.Sweep;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.export.web.Browser;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.still.RecordedLesson;
-import dev.vitrine.ui.web.Browser;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;

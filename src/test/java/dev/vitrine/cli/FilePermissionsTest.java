@@ -9,9 +9,9 @@ import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.WholeFile;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
+import dev.vitrine.export.web.PageFile;
+import dev.vitrine.paint.Picture;
 import dev.vitrine.support.output.OutputKind;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.web.PageFile;
 
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.function.ThrowingConsumer;

@@ -9,8 +9,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.vitrine.Main;
 import dev.vitrine.classroom.exercise.ExamplePrograms;
 import dev.vitrine.engine.wire.Frames;
+import dev.vitrine.export.web.Browser;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.web.Browser;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;

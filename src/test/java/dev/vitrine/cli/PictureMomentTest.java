@@ -3,8 +3,8 @@ package dev.vitrine.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.export.web.Browser;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.web.Browser;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -3,7 +3,7 @@ package dev.vitrine.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
-import dev.vitrine.ui.draw.PictureDifference;
+import dev.vitrine.paint.PictureDifference;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

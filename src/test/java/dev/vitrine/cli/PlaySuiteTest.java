@@ -2,7 +2,7 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.ui.web.Browser;
+import dev.vitrine.export.web.Browser;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

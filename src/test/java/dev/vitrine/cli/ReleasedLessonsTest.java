@@ -6,7 +6,7 @@ import dev.vitrine.Released;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonReader;
-import dev.vitrine.ui.draw.HeadlessDrawing;
+import dev.vitrine.paint.HeadlessDrawing;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

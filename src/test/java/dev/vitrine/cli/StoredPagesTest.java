@@ -6,17 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StoredLesson.Source;
+import dev.vitrine.export.web.Browser;
+import dev.vitrine.export.web.CourseLinks;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.support.text.BackToEnglish;
 import dev.vitrine.support.text.Texts;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StoredLesson.Source;
 import dev.vitrine.ui.still.LessonFilming;
-import dev.vitrine.ui.web.Browser;
-import dev.vitrine.ui.web.CourseLinks;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

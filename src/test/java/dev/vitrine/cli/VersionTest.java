@@ -2,7 +2,7 @@ package dev.vitrine.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.ui.model.BuildInfo;
+import dev.vitrine.presenter.BuildInfo;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,11 +8,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.vitrine.Generated;
 import dev.vitrine.OneClassAtATime;
 import dev.vitrine.Sweep;
+import dev.vitrine.export.slide.LiveLesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.slide.LiveLesson;
 import dev.vitrine.ui.still.PictureFaults;
 import dev.vitrine.ui.still.ReferenceCheck;
 

@@ -1,13 +1,13 @@
 package dev.vitrine.picture;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.shapes.TextMeasure;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.theme.Theme;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -10,6 +10,9 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
+import dev.vitrine.picture.details.logs.StillRecords;
 import dev.vitrine.picture.motion.timing.RecordFlow;
 import dev.vitrine.picture.motion.timing.RecordFlow.Kind;
 import dev.vitrine.picture.scene.StageOptions;
@@ -21,10 +24,6 @@ import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -167,7 +166,7 @@ final class RecordFlowOfRunTest {
                                     nowMs,
                                     1_100,
                                     480,
-                                    DrawingView.TRAVEL_MS,
+                                    DrawingInput.TRAVEL_MS,
                                     null,
                                     RecordHighlight.NONE,
                                     List.of(),

@@ -2,15 +2,14 @@ package dev.vitrine.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.gallery.Exhibit;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +30,7 @@ class StageRateTest {
                                 exhibit.nowMs() + laterMs,
                                 exhibit.width(),
                                 exhibit.height(),
-                                DrawingView.TRAVEL_MS,
+                                DrawingInput.TRAVEL_MS,
                                 null,
                                 RecordHighlight.NONE,
                                 List.of(),

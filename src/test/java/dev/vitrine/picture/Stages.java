@@ -1,6 +1,8 @@
 package dev.vitrine.picture;
 
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.gallery.Exhibit;
 import dev.vitrine.picture.gallery.Exhibits;
 import dev.vitrine.picture.scene.ZoomLevel;
@@ -9,9 +11,6 @@ import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +57,7 @@ public final class Stages {
                                 exhibit.nowMs(),
                                 width,
                                 height,
-                                DrawingView.TRAVEL_MS,
+                                DrawingInput.TRAVEL_MS,
                                 selection,
                                 Theme.DARK.palette()),
                         new FontMeasure()));
@@ -72,7 +71,7 @@ public final class Stages {
                                 exhibit.nowMs(),
                                 width,
                                 height,
-                                DrawingView.TRAVEL_MS,
+                                DrawingInput.TRAVEL_MS,
                                 null,
                                 Theme.DARK.palette()),
                         new FontMeasure()));

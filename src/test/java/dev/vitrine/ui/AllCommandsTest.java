@@ -6,12 +6,12 @@ import dev.vitrine.Sweep;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.playback.SlowMotion;
+import dev.vitrine.presenter.AutoModel;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.command.Handlers;
 import dev.vitrine.ui.command.Scope;
-import dev.vitrine.ui.model.AutoModel;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.Session;
 
 import javafx.scene.control.Button;
@@ -341,7 +341,8 @@ final class AllCommandsTest {
             window.glossary().hide();
             window.lesson().auto().stateProperty().set(AutoModel.State.OFF);
             window.model().selectionProperty().set(null);
-            window.tabs().fold().openProperty().set(false);
+            window.drawer().openProperty().set(false);
+            window.tabs().besideGridProperty().set(false);
             window.appearance().setProjector(false);
             window.appearance().setPercent(100);
             window.stageLayout().choose(null);

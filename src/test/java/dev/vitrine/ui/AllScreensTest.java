@@ -3,14 +3,15 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.command.Scope;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.ui.side.SideTab;
 
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -152,7 +153,10 @@ final class AllScreensTest {
                 });
         check("after a kill");
         run(Command.INSPECTOR);
-        check("inspector");
+        for (SideTab tab : SideTab.values()) {
+            open.click("#side-" + tab.id());
+            check("side panel, " + tab.id());
+        }
         run(Command.INSPECTOR);
         run(Command.EARLIER);
         Await.until("the past", () -> open.enabled("#time-fork").isPresent());

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.ClusterChange;
-import dev.vitrine.picture.shapes.DrawnElement;
-import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.run.Session;
 
 import javafx.scene.control.RadioMenuItem;
@@ -56,7 +55,7 @@ final class AnotherClusterJourneyTest {
 
         startFirstLesson();
         open.exploreFreely();
-        open.click("#tab-why");
+        open.click("#side-details");
 
         Await.until("Why? forgets it", () -> !whyHas("killed"));
         Await.until("the console forgets it", () -> !consoleHas("This is no shell"));
@@ -100,8 +99,6 @@ final class AnotherClusterJourneyTest {
     }
 
     private boolean whyHas(String part) {
-        return open.window().drawer().view().drawing().elements().stream()
-                .map(DrawnElement::tip)
-                .anyMatch(tip -> tip.contains(part));
+        return open.side().texts("#details-answer").stream().anyMatch(tip -> tip.contains(part));
     }
 }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Motion;
 import dev.vitrine.ui.course.AutoPlay;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.Session;
 
 import javafx.scene.input.KeyCode;

@@ -11,7 +11,6 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.ui.panel.OfferMenu;
 
-import javafx.scene.Node;
 import javafx.scene.control.Spinner;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Window;
@@ -49,7 +48,7 @@ final class BrokerFaultsJourneyTest {
         open.robot.type(KeyCode.F);
         awaitState(1, NodeState.PAUSED);
         open.awaitElement("state-1", element -> element.state().equals("PAUSED"));
-        assertThat(Fx.on(() -> button("#inspector-stop").isDisabled())).isTrue();
+        assertThat(Fx.on(() -> open.side().offers("stop"))).isFalse();
         open.robot.type(KeyCode.F);
         awaitState(1, NodeState.RUNNING);
         undo();
@@ -64,7 +63,7 @@ final class BrokerFaultsJourneyTest {
         assertThat(Fx.on(() -> List.copyOf(Window.getWindows())))
                 .noneMatch(OfferMenu.class::isInstance);
 
-        open.click("#inspector-slow");
+        open.side().act("slow");
         open.robot.interact(() -> number("#slow-disk-ms").getEditor().setText("70"));
         open.click("#slow-disk-submit");
         Await.until("a slow disk", () -> node(1).faults().slowDiskMs() == 70);
@@ -73,12 +72,12 @@ final class BrokerFaultsJourneyTest {
         open.robot.type(KeyCode.D);
         Await.until("a mended disk", () -> !node(1).faults().diskNeedsMending());
 
-        open.click("#inspector-clock");
+        open.side().act("clock");
         open.click("#clock-submit");
         Await.until("a wrong clock", () -> node(1).faults().skewMs() == 5_000);
         assertThat(faults()).containsExactly(new Fault.Skew(1, 5_000));
         open.awaitElement("broker-1", element -> element.tip().contains("clock +5 s"));
-        open.click("#inspector-clock");
+        open.side().act("clock");
         open.click("#clock-right");
         Await.until("it is set right", () -> node(1).faults().skewMs() == 0);
         undo();
@@ -91,8 +90,8 @@ final class BrokerFaultsJourneyTest {
     @Test
     void brokerTwoLosesPowerAndItsDisk() {
         select(2);
-        assertThat(Fx.on(() -> button("#inspector-wipe").isDisabled())).isTrue();
-        open.click("#inspector-corrupt");
+        assertThat(Fx.on(() -> open.side().offers("wipe"))).isFalse();
+        open.side().act("corrupt");
         open.click("#corrupt-submit");
         Await.until("the story tells of it", () -> isTold("is damaged on the disk of broker 2"));
 
@@ -100,8 +99,8 @@ final class BrokerFaultsJourneyTest {
         awaitState(2, NodeState.POWER_LOST);
         open.awaitElement("state-2", element -> element.state().equals("POWER_LOST"));
 
-        Await.until("it can be wiped", () -> !button("#inspector-wipe").isDisabled());
-        open.click("#inspector-wipe");
+        Await.until("it can be wiped", () -> open.side().offers("wipe"));
+        open.side().act("wipe");
         assertThat(node(2).faults().wiped()).as("before one says yes").isFalse();
         open.click("#ask-wipe-submit");
         Await.until("an empty disk", () -> node(2).faults().wiped());
@@ -115,7 +114,7 @@ final class BrokerFaultsJourneyTest {
     @Test
     void brokerThreeEndsWithItsDiskFullAndRunsAgainWhenThatIsTakenBack() {
         select(3);
-        open.click("#inspector-fill");
+        open.side().act("fill");
         awaitState(3, NodeState.DISK_FAILED);
         open.awaitElement("state-3", element -> element.state().equals("DISK_FAILED"));
         assertThat(faults()).containsExactly(new Fault.FullDisk(3));
@@ -171,11 +170,7 @@ final class BrokerFaultsJourneyTest {
         return open.session().cluster().faults();
     }
 
-    private static Node button(String id) {
-        return Objects.requireNonNull(open.window().scene().lookup(id), id);
-    }
-
     private static Spinner<?> number(String id) {
-        return (Spinner<?>) button(id);
+        return (Spinner<?>) open.node(id);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
+import dev.vitrine.paint.Picture;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
@@ -12,7 +13,6 @@ import dev.vitrine.picture.shapes.DrawnElement.Role;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.draw.Picture;
 
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Slider;

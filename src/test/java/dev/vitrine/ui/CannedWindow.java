@@ -7,10 +7,10 @@ import dev.vitrine.picture.gallery.Exhibit;
 import dev.vitrine.picture.gallery.Exhibits;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.LessonModel;
 
 import java.nio.file.Path;
 import java.util.List;

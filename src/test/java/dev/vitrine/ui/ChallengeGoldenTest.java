@@ -8,8 +8,8 @@ import dev.vitrine.lesson.FactResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.ChallengeModel.State;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.ChallengeModel.State;
 
 import javafx.scene.image.Image;
 

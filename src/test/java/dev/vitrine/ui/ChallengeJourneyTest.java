@@ -8,10 +8,10 @@ import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.ChallengeModel.State;
 import dev.vitrine.ui.course.ProgressEvent;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.ChallengeModel.State;
 
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;

@@ -9,10 +9,10 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.support.text.BackToEnglish;
 import dev.vitrine.support.text.Texts;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
 
 import javafx.geometry.Bounds;
 import javafx.scene.Node;

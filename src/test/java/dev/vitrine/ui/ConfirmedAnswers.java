@@ -3,7 +3,7 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.picture.words.ShownQuestion;
-import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.presenter.LessonModel;
 
 import javafx.event.ActionEvent;
 import javafx.scene.Node;

@@ -3,9 +3,9 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.presenter.ReferenceModel;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.glossary.LinkedText;
-import dev.vitrine.ui.model.ReferenceModel;
 import dev.vitrine.ui.panel.CopyMenu;
 import dev.vitrine.ui.panel.PanelParts;
 

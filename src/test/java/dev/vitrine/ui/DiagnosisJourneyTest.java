@@ -6,10 +6,10 @@ import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Prompt;
 
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;

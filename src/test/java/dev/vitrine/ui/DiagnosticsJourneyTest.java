@@ -3,11 +3,11 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
-import dev.vitrine.model.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.side.Place;
 
 import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
@@ -41,73 +41,46 @@ final class DiagnosticsJourneyTest {
                 return true;
             });
             open.robot.type(KeyCode.W);
-            Await.until("the chain", () -> lensElement(open, "why-2") != null);
-            List<DrawnElement> links = elements(open, "why-");
-            assertThat(links)
-                    .extracting(DrawnElement::text)
-                    .first()
-                    .asString()
-                    .contains("orders-1");
-            assertThat(links)
-                    .extracting(DrawnElement::tip)
-                    .anyMatch(tip -> tip.contains("broker.session.timeout.ms = 1500"));
-            assertThat(links)
-                    .filteredOn(link -> link.state().equals("ROOT"))
-                    .extracting(DrawnElement::text)
-                    .anyMatch(text -> text.contains("broker " + leader + " is killed"));
+            String killed = "broker " + leader + " is killed";
+            open.side().awaitText("#details-answer", killed);
 
-            open.click("#tab-story");
-            ListView<ActivityLine> story =
-                    Fx.on(() -> open.robot.lookup("#story-list").queryListView());
-            Fx.on(() -> {
-                ActivityLine line =
-                        story.getItems().stream()
-                                .filter(each -> each.text().startsWith("orders-1 is led by"))
-                                .findFirst()
-                                .orElseThrow();
+            open.click("#side-history");
+            open.click("#story-filter").write("orders-1 is led by");
+            Await.until("the line", () -> !open.side().texts("#story-list").isEmpty());
+            open.robot.interact(() -> {
+                ListView<?> story = (ListView<?>) open.node("#story-list");
                 story.requestFocus();
-                story.getSelectionModel().select(line);
-                story.scrollTo(line);
-                return true;
+                story.getSelectionModel().selectFirst();
             });
             open.robot.type(KeyCode.ENTER);
+            open.side().awaitText("#details-answer", "broker.session.timeout.ms = 1500");
+            open.side().awaitText("#details-answer", killed);
+
+            open.side().show(Place.CHECKS);
             Await.until(
-                    "the line's chain",
-                    () -> "why".equals(open.window().drawer().shownProperty().get()));
-            assertThat(elements(open, "why-"))
-                    .extracting(DrawnElement::text)
-                    .anyMatch(text -> text.contains("broker " + leader + " is killed"));
+                    "the checks",
+                    () -> open.side().rows("Rules that must always hold").size() == 12);
+            assertThat(Fx.on(() -> open.side().rows("Rules that must always hold")))
+                    .extracting(row -> row.get(1))
+                    .isSubsetOf("holds", "no data");
 
-            open.click("#tab-checks");
-            Await.until("the checks", () -> lensElement(open, "check-one-leader") != null);
-            assertThat(elements(open, "check-"))
-                    .hasSize(12)
-                    .extracting(DrawnElement::state)
-                    .isSubsetOf("HOLDS", "NOT_CHECKED");
-            assertThat(Fx.on(() -> lensElement(open, "check-one-leader").state()))
-                    .isEqualTo("HOLDS");
-
-            open.click("#tab-quorum");
+            open.side().show(Place.QUORUM);
             Await.until(
                     "the voters, and who leads them",
                     () ->
-                            open.window().drawer().view().drawing().elements().stream()
-                                    .anyMatch(element ->
-                                            element.id().startsWith("voter-")
-                                                    && element.state().equals("LEADER")));
-            assertThat(Fx.on(() -> lensElement(open, "voter-" + leader).state())).isEqualTo("DOWN");
-            assertThat(elements(open, "voter-"))
-                    .extracting(DrawnElement::state)
-                    .filteredOn("LEADER"::equals)
-                    .hasSize(1);
-
-            clickInLens(open, "voter-" + leader);
+                            open.side().rows("metadata log").stream()
+                                    .map(row -> row.get(1))
+                                    .sorted()
+                                    .toList()
+                                    .equals(List.of("down", "follower", "leader")));
+            open.side().clickText("broker " + leader);
             Await.until(
                     "the voter is selected",
                     () ->
                             new Subject.OfNode(leader)
                                     .equals(open.window().model().selectionProperty().get()));
 
+            open.click("#tab-console");
             open.click("#tab-charts");
             // However long that took, the kill is to be seen.
             open.click("#charts-five_minutes");
@@ -126,10 +99,8 @@ final class DiagnosticsJourneyTest {
                     Fx.on(() -> strip.drawing().element("metric-UnderReplicatedPartitions"));
             assertThat(metric.state()).isEqualTo("WARNING");
             open.click(strip, metric.id());
-            Await.until("why it changed", () -> lensElement(open, "why-2") != null);
-            assertThat(elements(open, "why-"))
-                    .extracting(DrawnElement::text)
-                    .anyMatch(text -> text.contains("broker " + leader + " is killed"));
+            open.side().awaitText("#details-answer", "in sync");
+            open.side().awaitText("#details-answer", killed);
             open.robot.type(KeyCode.M);
             assertThat(Fx.on(strip::isVisible)).isTrue();
             assertThat(Fx.on(() -> strip.getParent().isVisible())).isFalse();
@@ -146,21 +117,19 @@ final class DiagnosticsJourneyTest {
                         .findFirst()
                         .orElseThrow();
         clickInLens(open, pin.id());
-        Await.until("why", () -> "why".equals(open.window().drawer().shownProperty().get()));
-        Await.until("what it says of the kill", () -> lensElement(open, "why-0") != null);
-        assertThat(elements(open, "why-"))
-                .extracting(DrawnElement::text)
-                .anyMatch(text -> text.contains("broker " + killed + " is killed"));
+        Await.until(
+                "what it says of the kill",
+                () ->
+                        open.side()
+                                .texts("#details-answer")
+                                .getFirst()
+                                .startsWith("broker " + killed + " is killed"));
         open.click("#time-pause");
         Await.until("the time goes on", () -> !open.window().shown().traffic().paused());
     }
 
     private static void clickInLens(OpenWindow open, String id) {
         open.click(open.window().drawer().view(), id);
-    }
-
-    private static DrawnElement lensElement(OpenWindow open, String id) {
-        return open.window().drawer().view().drawing().element(id);
     }
 
     private static List<DrawnElement> elements(OpenWindow open, String prefix) {

@@ -9,9 +9,9 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.model.LessonModel;
 
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;

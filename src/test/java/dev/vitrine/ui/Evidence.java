@@ -2,7 +2,7 @@ package dev.vitrine.ui;
 
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
-import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.paint.Picture;
 
 import javafx.stage.Window;
 

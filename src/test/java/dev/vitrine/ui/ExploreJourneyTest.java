@@ -55,13 +55,8 @@ final class ExploreJourneyTest {
             SentenceCommands.run(open, "news-again");
             awaitReplay(open);
             SentenceCommands.run(open, "news-why");
-            Await.until(
-                    "the first cause",
-                    () ->
-                            open.window().drawer().view().drawing().elements().stream()
-                                    .anyMatch(each ->
-                                            each.text().equals("because broker 2 is killed")));
-            open.click("#fold-bottom");
+            open.side().awaitText("#details-answer", "because broker 2 is killed");
+            open.click("#side-close");
 
             open.click(".v-time-news");
             open.click("#time-play");
@@ -80,7 +75,7 @@ final class ExploreJourneyTest {
             open.click("#addBroker");
             awaitFourthBroker(open);
             open.clickBroker(4);
-            open.click("#inspector-remove");
+            open.side().act("remove");
             open.submit("#ask-remove");
             Await.until(
                     "three brokers",
@@ -227,7 +222,7 @@ final class ExploreJourneyTest {
         try (OpenWindow open = OpenWindow.ofThreeBrokers()) {
             open.click("#tab-console");
             Fx.on(() -> {
-                open.window().drawer().height(5_000);
+                open.window().drawer().chosenHeightProperty().set(5_000);
                 return true;
             });
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.vitrine.Sweep;
-import dev.vitrine.ui.web.Browser;
+import dev.vitrine.export.web.Browser;
 
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;

@@ -8,6 +8,8 @@ import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.news.PhaseText;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.picture.details.logs.StillRecords;
 import dev.vitrine.picture.playback.PhaseList;
 import dev.vitrine.picture.playback.Source;
 import dev.vitrine.picture.shapes.Drawing;
@@ -19,9 +21,7 @@ import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Look;
 import dev.vitrine.ui.common.WindowPreferences.Motion;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.run.RunView;
-import dev.vitrine.ui.run.StillRecords;
 import dev.vitrine.ui.still.PictureText;
 import dev.vitrine.ui.still.Screenshot;
 

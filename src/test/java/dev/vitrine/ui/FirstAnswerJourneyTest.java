@@ -3,9 +3,9 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.AnswerSheet;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
+import dev.vitrine.presenter.LessonModel.Prompt;
 
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;

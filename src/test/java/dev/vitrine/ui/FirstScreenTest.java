@@ -2,8 +2,8 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.presenter.LessonModel.Welcome;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.model.LessonModel.Welcome;
 
 import javafx.scene.control.Labeled;
 

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.presenter.Catalogue.Progress;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
+import dev.vitrine.presenter.LessonModel.Prompt;
+import dev.vitrine.presenter.PuzzleModel;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.Mode;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.Catalogue.Progress;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.PuzzleModel;
 import dev.vitrine.ui.run.Session;
 
 import org.junit.jupiter.api.Tag;

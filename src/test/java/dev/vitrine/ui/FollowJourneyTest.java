@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Episode.Step;
 import dev.vitrine.picture.playback.Playback;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.model.LessonModel;
 
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
@@ -37,14 +36,12 @@ final class FollowJourneyTest {
                 return true;
             });
             open.submit("#add-record");
-            open.click("#tab-microscope");
-            DrawingView logs = open.window().drawer().view();
-            Await.until("its row", () -> logs.drawing().element("record-0") != null);
-            open.click(logs, "record-0");
-
+            open.click("#side-records");
+            open.side().clickText("Ann");
             open.click("#record-follow");
 
             awaitStep(open, Step.RECORD_IS_APPENDED);
+            open.side().awaitText("#messages-title", "Record at offset 0 of orders-0");
             open.click("#phases-skip");
             Await.until(
                     "the present",

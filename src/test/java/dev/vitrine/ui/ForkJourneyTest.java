@@ -9,8 +9,8 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.RecordHighlight;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.ui.panel.TimeBar;
 import dev.vitrine.ui.run.Session;
 

@@ -48,12 +48,12 @@ final class FreePlayJourneyTest {
             Await.until("a record with its name", () -> !cellOfAnn(stage).isEmpty());
             open.click(stage, Fx.on(() -> cellOfAnn(stage)));
             open.click("#record-in-logs");
-            Await.until("the logs", () -> open.has("#fold-bottom"));
-            assertThat(Fx.on(open.window().drawer().shownProperty()::get)).isEqualTo("microscope");
-            open.click("#fold-bottom");
-            open.click("#tab-groups");
-            Await.until("the groups", () -> open.has("#fold-bottom"));
-
+            Await.until(
+                    "the replicas",
+                    () -> open.side().drawing("replicas").element("offset-0") != null);
+            open.click("#side-close");
+            open.click("#tab-charts");
+            Await.until("the charts", () -> open.enabled("#lens").isPresent());
             assertThat(Fx.on(() -> open.has("#inspector"))).isFalse();
             Await.until("the stage rests", () -> !stage.isMoving());
             open.clickBroker(1);
@@ -62,7 +62,7 @@ final class FreePlayJourneyTest {
             open.robot.type(KeyCode.ESCAPE);
             Await.until("no inspector", () -> !open.has("#inspector"));
             open.click("#show-inspector");
-            open.click(".v-table-link");
+            open.side().clickText("orders");
             Await.until(
                     "the topic",
                     () ->

@@ -1,6 +1,6 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.ui.draw.JavaFxErrors;
+import dev.vitrine.paint.JavaFxErrors;
 
 import javafx.application.Platform;
 

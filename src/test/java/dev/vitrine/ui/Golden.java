@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vitrine.Generated;
 import dev.vitrine.cluster.live.OperatingSystem;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.draw.PictureDifference;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.paint.PictureDifference;
 
 import javafx.scene.image.Image;
 

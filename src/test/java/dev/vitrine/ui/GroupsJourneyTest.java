@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.snapshot.GroupState;
 import dev.vitrine.model.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.side.Place;
 
 import javafx.geometry.Point2D;
 import javafx.scene.control.Label;
@@ -35,10 +36,6 @@ final class GroupsJourneyTest {
         open = OpenWindow.ofThreeBrokers();
         open.session().create(new Forms.Topic("orders", PARTITIONS, 3, 2));
         Await.until("orders on the stage", () -> open.hasElement("replica-orders-5@3"));
-        Fx.on(() -> {
-            open.window().drawer().height(360);
-            return true;
-        });
     }
 
     @AfterAll
@@ -48,11 +45,12 @@ final class GroupsJourneyTest {
 
     @Test
     void lanesMoveWhenAMemberGoes() {
-        open.click("#tab-groups");
         for (int i = 1; i <= 3; i++) {
             open.click("#addConsumer");
             open.submit("#add-consumer");
             int members = i;
+            Await.until("the group", () -> !open.window().shown().groups().isEmpty());
+            open.side().show(Place.OWNERS);
             Await.until(i + " members own all", () -> isShared(members));
         }
         Await.until("it is stable", () -> lens("groups-state-Stable", "LIT"));
@@ -62,21 +60,20 @@ final class GroupsJourneyTest {
         assertThat(tip(its)).contains(gone.clientId() + ", owned");
 
         open.click(open.window().stage(), "member-" + gone.memberId(), NAME);
-        Await.until(
-                "it can be paused",
-                () -> open.robot.lookup("#inspector-pause").tryQuery().isPresent());
-        open.click("#inspector-pause");
+        open.side().act("pause");
         Await.until("its lane is paused", () -> lens(its, "PAUSED"));
-        Await.until(
-                "it can be resumed",
-                () -> open.robot.lookup("#inspector-resume").tryQuery().isPresent());
-        open.click("#inspector-resume");
+        open.side().act("resume");
         Await.until("it goes on", () -> lens(its, "OWNED"));
-        open.click("#inspector-stop");
+        open.side().act("stop");
         Await.until("it has left", () -> lens("groups-member-" + gone.memberId(), "LEFT"));
         Await.until("two members own all", () -> isShared(2));
         assertThat(tip(its)).contains(", owned").doesNotContain(gone.clientId() + ", owned");
-        assertThat(tip("groups-unowned")).contains("partitions taken from their owners");
+        open.side().show(Place.OWNERS);
+        Await.until(
+                "the former owner",
+                () ->
+                        open.side().rows("owners").stream()
+                                .anyMatch(row -> row.getLast().equals(gone.clientId())));
     }
 
     private static boolean isShared(int members) {
@@ -96,19 +93,19 @@ final class GroupsJourneyTest {
     }
 
     private static List<DrawnElement> drawn(String prefix) {
-        return open.window().drawer().view().drawing().elements().stream()
+        return open.side().drawing("groups").elements().stream()
                 .filter(element -> element.id().startsWith(prefix))
                 .toList();
     }
 
     private static boolean lens(String id, String state) {
-        DrawnElement element = open.window().drawer().view().drawing().element(id);
+        DrawnElement element = open.side().drawing("groups").element(id);
         return element != null && element.state().equals(state);
     }
 
     private static String tip(String id) {
         return Fx.on(() -> {
-            DrawnElement element = open.window().drawer().view().drawing().element(id);
+            DrawnElement element = open.side().drawing("groups").element(id);
             return element == null ? "" : element.tip();
         });
     }

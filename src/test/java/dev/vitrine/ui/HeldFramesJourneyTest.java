@@ -7,7 +7,6 @@ import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.FrameTraffic.Held;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.picture.shapes.DrawnElement;
 
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
@@ -47,9 +46,10 @@ final class HeldFramesJourneyTest {
         Held request = parked("a request", each -> !each.isAnswer());
         assertThat(open.element("frame-" + request.frame()).state()).isEqualTo("HELD");
         select(request);
-        open.click("#inspector-show-bytes");
-        Await.until("its bytes", () -> hasField("requestApiKey 0"));
-        open.click("#inspector-deliver");
+        open.side().act("show-bytes");
+        Await.until("its bytes", () -> open.side().fields().contains("requestApiKey 0"));
+        open.click("#side-details");
+        open.side().act("deliver");
 
         Held answer = parked("its answer", Held::isAnswer);
         assertThat(answer.correlationId()).isEqualTo(request.correlationId());
@@ -61,7 +61,7 @@ final class HeldFramesJourneyTest {
         sendOne();
         Held second = parked("another request", each -> !each.isAnswer());
         select(second);
-        open.click("#inspector-drop");
+        open.side().act("drop");
         String swallowed =
                 "the user dropped PRODUCE #"
                         + second.frame()
@@ -103,8 +103,7 @@ final class HeldFramesJourneyTest {
             open.window().model().selectionProperty().set(new Subject.OfClient("checkout"));
             return true;
         });
-        Await.until("its buttons", () -> open.window().scene().lookup("#inspector-send-1") != null);
-        open.click("#inspector-send-1");
+        open.side().act("send-1");
     }
 
     private static Held parked(String what, Predicate<Held> which) {
@@ -143,12 +142,6 @@ final class HeldFramesJourneyTest {
 
     private static Subject selected() {
         return Fx.on(() -> open.window().model().selectionProperty().get());
-    }
-
-    private static boolean hasField(String text) {
-        return open.window().drawer().view().drawing().elements().stream()
-                .map(DrawnElement::text)
-                .anyMatch(text::equals);
     }
 
     private static long acknowledged() {

@@ -9,6 +9,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.side.Place;
 
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -45,6 +46,7 @@ class InspectorJourneyTest {
     @Test
     void aTopicsSettingIsChangedRejectedAndTakenBack() {
         select(new Subject.OfTopic("orders"));
+        open.side().show(Place.SETTINGS);
         Await.until("its settings", () -> field("#setting-min-insync-replicas") != null);
 
         enter("#setting-min-insync-replicas", "4");
@@ -70,9 +72,8 @@ class InspectorJourneyTest {
         open.session().start(new Forms.Producer("checkout", "orders", "all", 5, "", 0));
         Await.until("its card", () -> open.hasElement("client-checkout"));
         select(new Subject.OfClient("checkout"));
-        Await.until("the button", () -> open.window().scene().lookup("#inspector-change") != null);
 
-        open.click("#inspector-change");
+        open.side().act("change");
         open.robot.interact(() -> {
             acks().setValue("1");
             keys().setText("alice, bob");

@@ -8,26 +8,18 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
-import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Picture;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.view.View;
-import dev.vitrine.ui.view.groups.GroupsView;
-import dev.vitrine.ui.view.ledger.LedgerView;
-import dev.vitrine.ui.view.logs.LogsView;
-import dev.vitrine.ui.view.timeline.TimelineView;
 
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.image.Image;
 
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -162,33 +153,11 @@ final class KeyMomentsTest {
                 try {
                     right.accept(screen.window().layout());
                     screen.show(lesson, moment, snapshot, access);
-                    View picture = picture(moment.aim(), access, recording.firstMs());
-                    if (picture != null) {
-                        screen.showPicture(picture, snapshot);
-                    }
                     return eye.apply(moment, screen);
                 } finally {
                     screen.window().close();
                 }
             });
         }
-    }
-
-    /// The view that a step shows beside the stage, for the recorded run; null for none, and for
-    /// those that need only the snapshot.
-    private static @Nullable View picture(
-            ViewDirective.Resolved aim, RecordedAccess access, long firstMs) {
-        return switch (aim.tab()) {
-            case "microscope" -> new LogsView(access, ZoneOffset.UTC);
-            case "ledger" -> new LedgerView(access, marks -> {});
-            case "groups" -> comparesGroups(aim) ? null : new GroupsView(() -> firstMs);
-            case "timeline" ->
-                    new TimelineView((kind, type, name, content) -> {}, ms -> {}, () -> firstMs);
-            default -> null;
-        };
-    }
-
-    private static boolean comparesGroups(ViewDirective.Resolved aim) {
-        return aim.highlighted().stream().filter(Subject.OfGroup.class::isInstance).count() > 1;
     }
 }

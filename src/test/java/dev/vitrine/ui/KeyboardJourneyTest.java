@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
-import dev.vitrine.picture.shapes.DrawnElement;
-import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.side.SideTab;
 
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -76,64 +75,6 @@ final class KeyboardJourneyTest {
         Await.until("it is back", () -> Objects.requireNonNull(node(leader)).isUp());
     }
 
-    private void opensEveryLens() {
-        List<String> all = Fx.on(() -> open.window().drawer().ids());
-        List<String> seen = new ArrayList<>();
-        for (int i = 0; i < all.size(); i++) {
-            String before = Fx.on(this::shown);
-            open.robot.write("]");
-            Await.until("another tab than " + before, () -> !shown().equals(before));
-            seen.add(Fx.on(this::shown));
-        }
-        assertThat(seen).containsExactlyInAnyOrderElementsOf(all);
-    }
-
-    private void readsARecord() {
-        while (!Fx.on(this::shown).equals("microscope")) {
-            String before = Fx.on(this::shown);
-            open.robot.write("[");
-            Await.until("another tab than " + before, () -> !shown().equals(before));
-        }
-        Await.until("a log that is longer than the view", () -> highWatermark() >= VIEW);
-        goTo("#lens");
-        open.robot.type(KeyCode.HOME);
-        Await.until(
-                "the log's start, which stands still",
-                () -> has("offset-0") && !has("offset-" + (VIEW - 1)) && !records().isEmpty());
-        for (int i = 0; i < STOPS_MAX && !Fx.on(this::lensSays).startsWith("Offset"); i++) {
-            open.robot.type(KeyCode.DOWN);
-        }
-        DrawnElement record =
-                Fx.on(() ->
-                        records().stream()
-                                .filter(each -> each.tip().equals(lensSays()))
-                                .findFirst()
-                                .orElseThrow());
-        open.robot.type(KeyCode.ENTER);
-        Await.until(
-                "its offset is marked",
-                () -> {
-                    DrawnElement offset =
-                            lens().drawing().element(record.id().replace("record-", "offset-"));
-                    return offset != null && offset.state().equals("CHOSEN");
-                });
-    }
-
-    private List<DrawnElement> records() {
-        return lens().drawing().elements().stream()
-                .filter(element -> element.id().startsWith("record-"))
-                .toList();
-    }
-
-    private boolean has(String id) {
-        return lens().drawing().element(id) != null;
-    }
-
-    private long highWatermark() {
-        var partition = open.window().shown().partition("orders", 0);
-        return partition == null ? 0 : partition.highWatermark();
-    }
-
     /// To a part of the window with F6, then from stop to stop within it.
     private void goTo(String id) {
         for (int part = 0; part < STOPS_MAX && !Fx.on(() -> isFocused(id)); part++) {
@@ -173,20 +114,43 @@ final class KeyboardJourneyTest {
         return ((Label) scene("#inspector-title")).getText().equals(title);
     }
 
-    private String shown() {
-        return open.window().drawer().shownProperty().get();
-    }
-
-    private DrawingView lens() {
-        return open.window().drawer().view();
-    }
-
-    private String lensSays() {
-        return String.valueOf(lens().getAccessibleText());
-    }
-
     private long acknowledged() {
         ClientView client = open.window().shown().client("checkout");
         return client == null || client.produced() == null ? 0 : client.produced().acknowledged();
+    }
+
+    private void opensEveryLens() {
+        List<String> seen = new ArrayList<>();
+        for (int i = 0; i < SideTab.values().length + 2; i++) {
+            seen.add(turnTab("]"));
+        }
+        assertThat(seen)
+                .containsExactlyInAnyOrder(
+                        "details", "messages", "records", "history", "charts", "console");
+    }
+
+    private String turnTab(String key) {
+        String before = Fx.on(this::shown);
+        open.robot.write(key);
+        Await.until("another tab than " + before, () -> !shown().equals(before));
+        return Fx.on(this::shown);
+    }
+
+    private void readsARecord() {
+        while (!Fx.on(this::shown).equals("records")) {
+            turnTab("[");
+        }
+        Await.until("some records", () -> open.side().records().size() > 2);
+        goTo("#records-table");
+        open.robot.type(KeyCode.DOWN);
+        Await.until("a selected row", () -> open.side().selectedOffset() >= 0);
+        open.side().awaitText("#record-title", "offset " + Fx.on(open.side()::selectedOffset));
+        open.robot.type(KeyCode.ESCAPE);
+    }
+
+    private String shown() {
+        return open.window().drawer().openProperty().get()
+                ? open.window().drawer().shownProperty().getValue()
+                : open.window().side().tabProperty().getValue().id();
     }
 }

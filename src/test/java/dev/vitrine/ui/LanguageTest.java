@@ -6,6 +6,7 @@ import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.support.text.Language;
+import dev.vitrine.ui.command.Choice;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.model.Forms;
@@ -108,8 +109,8 @@ final class LanguageTest {
         return Fx.on(() -> {
             List<String> texts = new ArrayList<>();
             window.model().selectionProperty().set(new Subject.OfPartition("orders", 1));
-            for (String tab : window.drawer().ids()) {
-                window.drawer().open(tab);
+            for (Choice tab : window.tabs().choices()) {
+                tab.effect().run();
                 CannedWindow.show(window);
                 texts.addAll(ScreenTexts.all(window.scene().getRoot()));
             }

@@ -6,11 +6,11 @@ import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.Ending;
+import dev.vitrine.presenter.Ending.Missed;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.support.text.BackToEnglish;
 import dev.vitrine.support.text.Texts;
-import dev.vitrine.ui.model.Ending;
-import dev.vitrine.ui.model.Ending.Missed;
-import dev.vitrine.ui.model.LessonModel;
 
 import javafx.geometry.Bounds;
 import javafx.scene.control.ScrollPane;

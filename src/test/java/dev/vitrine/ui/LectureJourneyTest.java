@@ -6,9 +6,9 @@ import dev.vitrine.Sweep;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.words.ShownQuestion;
-import dev.vitrine.ui.model.Ending;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.presenter.Ending;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.ui.run.Session;
 
 import javafx.geometry.Rectangle2D;

@@ -15,6 +15,7 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.side.Place;
 
 import javafx.scene.input.KeyCode;
 
@@ -28,13 +29,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /// Lessons S6 and S10 by hand: records acknowledged by one broker are lost with it, the ledger says
-/// so, and a click shows them on the lanes and under the microscope.
+/// so, and a click shows them on the lanes and in the picture of the replicas.
 @Tag("slow")
 @Tag(Sweep.ONLY_WHOLE)
 final class LedgerJourneyTest {
     private static final TopicPartition ID = new TopicPartition("orders", 0);
 
     private OpenWindow open;
+    private String picture = "ledger";
 
     @Test
     void clickOnWhatIsLostMarksItEverywhere() {
@@ -42,7 +44,7 @@ final class LedgerJourneyTest {
             open = opened;
             int old = loseFive();
 
-            open.click("#tab-ledger");
+            open.side().show(Place.LEDGER);
             Await.until("the ledger says so", () -> lens().element("fate/checkout/LOST") != null);
             DrawnElement lost =
                     Fx.on(() -> Objects.requireNonNull(lens().element("fate/checkout/LOST")));
@@ -51,7 +53,8 @@ final class LedgerJourneyTest {
                     Fx.on(() -> Objects.requireNonNull(lens().element("totals-checkout")).text());
             assertThat(totals).isEqualTo("sent 15 = acknowledged 15 + failed 0 + pending 0");
 
-            clickInLens("fate/checkout/LOST");
+            open.click(open.side().picture("ledger"), "fate/checkout/LOST");
+            open.side().awaitText("#search-state", "5 acknowledged, LOST from checkout");
             Await.until(
                     "they are marked",
                     () -> !open.window().model().marksProperty().get().isEmpty());
@@ -60,15 +63,9 @@ final class LedgerJourneyTest {
 
             Await.until("frames on the dead broker's lane", () -> frames(stage(), old) == 5);
 
-            open.click("#tab-microscope");
-            Await.until(
-                    "the microscope shows them",
-                    () ->
-                            lens().labels().stream()
-                                    .anyMatch(label ->
-                                            label.text()
-                                                    .contains(
-                                                            "highlighted: 5 acknowledged, LOST")));
+            picture = "replicas";
+            open.side().show(Place.REPLICAS);
+            Await.until("the replicas with frames", () -> frames(lens()) == 5);
             List<DrawnElement> cells =
                     Fx.on(() ->
                             lens().elements().stream()
@@ -83,7 +80,7 @@ final class LedgerJourneyTest {
                             "cell-" + old + "-12",
                             "cell-" + old + "-13",
                             "cell-" + old + "-14");
-            assertThat(remarks())
+            assertThat(Fx.on(() -> open.side().texts("#details-remarks")))
                     .anyMatch(text ->
                             text.startsWith(
                                     "5 records were acknowledged with acks=1 and then lost: offsets"
@@ -95,7 +92,7 @@ final class LedgerJourneyTest {
 
             open.clickBroker(old);
             open.robot.type(KeyCode.ESCAPE);
-            Await.until("no marks", () -> frames(lens()) == 0);
+            Await.until("no marks", () -> open.window().model().marksProperty().get().isEmpty());
         }
     }
 
@@ -162,19 +159,11 @@ final class LedgerJourneyTest {
     }
 
     private Drawing lens() {
-        return open.window().drawer().view().drawing();
+        return open.side().drawing(picture);
     }
 
     private Drawing stage() {
         return open.window().stage().drawing();
-    }
-
-    private List<String> remarks() {
-        return Fx.on(() ->
-                lens().elements().stream()
-                        .filter(element -> element.id().startsWith("remark-"))
-                        .map(DrawnElement::text)
-                        .toList());
     }
 
     private long ghosts(int node) {
@@ -202,9 +191,5 @@ final class LedgerJourneyTest {
                 .filter(plate -> plate.edge().colour() == Colour.ACCENT && plate.box().width() < 60)
                 .filter(plate -> plate.box().y() >= top && plate.box().bottom() <= bottom)
                 .count();
-    }
-
-    private void clickInLens(String id) {
-        open.click(open.window().drawer().view(), id);
     }
 }

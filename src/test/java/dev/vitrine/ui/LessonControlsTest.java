@@ -9,11 +9,11 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Ending;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.lesson.LessonView;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Ending;
-import dev.vitrine.ui.model.LessonModel;
 
 import javafx.scene.control.Labeled;
 

@@ -14,14 +14,14 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.ChallengeModel.State;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.run.player.Turn;
 import dev.vitrine.support.text.BackToEnglish;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.ChallengeModel.State;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Prompt;
 
 import javafx.geometry.Bounds;
 import javafx.scene.Node;

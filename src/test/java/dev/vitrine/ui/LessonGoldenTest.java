@@ -2,11 +2,11 @@ package dev.vitrine.ui;
 
 import dev.vitrine.Generated;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Catalogue.Entry;
+import dev.vitrine.presenter.Catalogue.Part;
+import dev.vitrine.presenter.Catalogue.Progress;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Catalogue.Entry;
-import dev.vitrine.ui.model.Catalogue.Part;
-import dev.vitrine.ui.model.Catalogue.Progress;
 
 import javafx.scene.image.Image;
 

@@ -7,12 +7,12 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Check;
+import dev.vitrine.presenter.LessonModel.Phase;
+import dev.vitrine.presenter.LessonModel.Prompt;
+import dev.vitrine.presenter.LessonModel.Verdict;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Check;
-import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.LessonModel.Verdict;
 
 import javafx.scene.Parent;
 import javafx.scene.control.Labeled;
@@ -84,19 +84,16 @@ final class LessonInWindowTest {
                     () ->
                             isStudentsTurn(open.window().lesson())
                                     && open.window().lesson().stepProperty().get() == 1);
-            open.click("#explore");
-            Await.until("all panels", () -> open.has("#tab-story"));
-            assertThat(Fx.on(() -> isOpen(open, "quorum"))).isFalse();
+            assertThat(Fx.on(() -> open.has("#side-panel"))).isFalse();
             Fx.on(() -> {
                 open.window().lessons().goTo(1, 2);
                 return true;
             });
-            Await.until("the quorum below the stage", () -> isOpen(open, "quorum"));
+            Await.until(
+                    "the votes beside the stage",
+                    () -> !open.side().rows("Votes, newest first").isEmpty());
+            assertThat(Fx.on(open.window().layout()::isShown)).isTrue();
         }
-    }
-
-    private static boolean isOpen(OpenWindow open, String tab) {
-        return open.has("#drawer") && tab.equals(open.window().drawer().shownProperty().get());
     }
 
     private static void playToItsEnd(OpenWindow open) {

@@ -9,9 +9,9 @@ import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.course.LessonPlay;
 import dev.vitrine.ui.course.Pacing;
-import dev.vitrine.ui.model.LessonModel;
 
 import org.junit.jupiter.api.Test;
 

@@ -7,13 +7,12 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Prompt;
+import dev.vitrine.presenter.LessonModel.Welcome;
 import dev.vitrine.run.player.Turn;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.LessonModel.Welcome;
-import dev.vitrine.ui.view.View;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +47,8 @@ final class LessonScreen {
         show(lesson, moment);
         window.layout().setRecords(contents, moment::newest);
         window.layout().follow(moment.aim());
-        window.layout().show(snapshot, snapshot.atMs());
-        CannedWindow.settle(window);
-    }
-
-    /// Shows another picture in place of the one that the step wants, which has no cluster.
-    void showPicture(View picture, Snapshot snapshot) {
-        window.layout().view().showPicture(picture, false);
+        // The side panel reads a run, and this window has none.
+        window.tabs().showInLesson("");
         window.layout().show(snapshot, snapshot.atMs());
         CannedWindow.settle(window);
     }

@@ -6,12 +6,12 @@ import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.picture.shapes.DrawingAction;
+import dev.vitrine.presenter.Catalogue.Progress;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.model.Catalogue.Progress;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.run.Session;
 
 import javafx.scene.Node;

@@ -3,10 +3,10 @@ package dev.vitrine.ui;
 import dev.vitrine.cluster.live.Cluster;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.support.memory.GarbageWatch;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.run.Session;
 
 import java.lang.ref.WeakReference;

@@ -8,9 +8,9 @@ import dev.vitrine.lesson.ShippedPrograms;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.command.MenuGroup;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.LessonModel;
 
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Label;

@@ -41,9 +41,9 @@ final class LinksJourneyTest {
             return true;
         });
 
-        open.click("#inspector-reconnect");
+        open.side().act("reconnect");
 
-        Await.until("the offer goes", () -> open.node("#inspector-reconnect").isDisabled());
+        Await.until("the offer goes", () -> !open.side().offers("reconnect"));
         assertThat(faults()).doesNotContain(cut);
     }
 

@@ -1,23 +1,21 @@
 package dev.vitrine.ui;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.vitrine.Sweep;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.side.Place;
 
 import javafx.scene.input.KeyCode;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.util.Objects;
-
-/// A person at the microscope: goes along a log, looks closer, picks a record, and sees the log of
-/// a broker that is down as it was.
+/// A person at the picture of the replicas: goes along a log, looks closer, picks a record, and
+/// sees the log of a broker that is down as it was.
 @Tag("slow")
 @Tag(Sweep.ONLY_WHOLE)
 final class LogsJourneyTest {
@@ -38,11 +36,12 @@ final class LogsJourneyTest {
                     var partition = open.window().shown().partition("orders", 0);
                     return partition != null && partition.highWatermark() == RECORDS;
                 });
-        Fx.on(() -> {
-            open.window().drawer().height(340);
-            return true;
-        });
-        open.click("#tab-microscope");
+    }
+
+    @BeforeEach
+    void showsTheEnd() {
+        open.side().show(Place.REPLICAS);
+        open.click("#replicas-end");
         Await.until("the newest record", () -> has("cell-1-" + (RECORDS - 1)));
     }
 
@@ -53,11 +52,11 @@ final class LogsJourneyTest {
 
     @Test
     void oneGoesToEitherEndByButtonAndByKey() {
-        open.click("#microscope-start");
+        open.click("#replicas-start");
         Await.until("the first record", () -> has("cell-1-0") && !has("cell-1-" + (RECORDS - 1)));
-        open.click("#microscope-end");
+        open.click("#replicas-end");
         Await.until("the newest record", () -> has("cell-1-" + (RECORDS - 1)));
-        open.click("#lens");
+        open.click(lens(), "high-watermark");
         open.robot.type(KeyCode.HOME);
         Await.until("the first record again", () -> has("cell-1-0"));
         open.robot.type(KeyCode.END);
@@ -68,10 +67,10 @@ final class LogsJourneyTest {
     void oneLooksCloser() {
         Await.until("the newest record", () -> has("cell-1-" + (RECORDS - 1)));
         double before = width("cell-1-" + (RECORDS - 1));
-        open.click("#microscope-closer");
+        open.click("#replicas-closer");
         Await.until("wider cells", () -> widthNow("cell-1-" + (RECORDS - 1)) > before);
         double closer = width("cell-1-" + (RECORDS - 1));
-        open.click("#microscope-farther");
+        open.click("#replicas-farther");
         Await.until(
                 "narrower cells",
                 () ->
@@ -80,17 +79,14 @@ final class LogsJourneyTest {
     }
 
     @Test
-    void aRecordThatIsClickedIsPickedInEveryLogAndInTheTable() {
-        open.click("#microscope-start");
+    void aRecordThatIsClickedOpensInTheTableOfItsReplica() {
+        open.click("#replicas-start");
         Await.until("a record with its key", () -> "k7".equals(text("cell-2-5")));
         clickOn("cell-2-5");
-        Await.until("its offset is picked", () -> "CHOSEN".equals(state("offset-5")));
-        assertThat(Fx.on(() -> Objects.requireNonNull(element("record-5")).tip()))
-                .startsWith("Offset 5")
-                .contains("k7");
-        clickOn("cell-2-5");
-        Await.until("and not any more", () -> "PLAIN".equals(state("offset-5")));
-        open.click("#microscope-end");
+        open.side().awaitText("#record-title", "orders-0, offset 5");
+        open.side().awaitText("#search-state", "log of broker 2");
+        Await.until("its row", () -> open.side().selectedOffset() == 5);
+        open.click("#record-close");
     }
 
     @Test
@@ -100,7 +96,9 @@ final class LogsJourneyTest {
         Await.until("selected", () -> open.window().model().selectedNode() == follower);
         open.robot.type(KeyCode.K);
         Await.until("it is dead", () -> open.window().shown().brokersDown() == 1);
+        open.side().show(Place.REPLICAS);
         Await.until("its log is there", () -> has("cell-" + follower + "-" + (RECORDS - 1)));
+        open.clickBroker(follower);
         open.robot.type(KeyCode.R);
         Await.until(
                 "it is back, in sync",
@@ -110,20 +108,15 @@ final class LogsJourneyTest {
     }
 
     private static DrawingView lens() {
-        return open.window().drawer().view();
+        return open.side().picture("replicas");
     }
 
     private static DrawnElement element(String id) {
-        return lens().drawing().element(id);
+        return open.side().drawing("replicas").element(id);
     }
 
     private static boolean has(String id) {
         return element(id) != null;
-    }
-
-    private static String state(String id) {
-        DrawnElement element = element(id);
-        return element == null ? "" : element.state();
     }
 
     private static String text(String id) {

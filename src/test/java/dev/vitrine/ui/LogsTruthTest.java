@@ -11,6 +11,7 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.side.Place;
 
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -29,8 +30,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Every cell under the microscope is the record that lies in that broker's own log, and what an
-/// outside consumer reads.
+/// Every cell in the picture of the replicas is the record that lies in that broker's own log, and
+/// what an outside consumer reads.
 @Tag("slow")
 @Tag(Sweep.ONLY_WHOLE)
 final class LogsTruthTest {
@@ -45,7 +46,7 @@ final class LogsTruthTest {
             produce(session);
             Fx.on(() -> {
                 open.window().model().selectionProperty().set(new Subject.OfPartition("orders", 0));
-                open.window().drawer().open("microscope");
+                open.window().tabs().sideWidthProperty().set(640);
                 return true;
             });
             Await.until("every log is read", () -> keys(open).size() == 3 * RECORDS);
@@ -71,11 +72,17 @@ final class LogsTruthTest {
                             assertThat(tip).contains("leader epoch 0").contains("value total "));
 
             PartitionView view = open.partition("orders", 0);
-            Drawing lens = Fx.on(() -> open.window().drawer().view().drawing());
+            Drawing lens = Fx.on(() -> open.side().drawing("replicas"));
             DrawnElement high = Objects.requireNonNull(lens.element("high-watermark"));
             assertThat(high.text()).isEqualTo("high watermark = LSO = log end " + RECORDS);
             assertThat(view.highWatermark()).isEqualTo(RECORDS);
-            assertThat(lens.element("record-" + (RECORDS - 1))).isNotNull();
+            open.side().show(Place.RECORDS);
+            Await.until("the table", () -> open.side().records().size() == RECORDS);
+            assertThat(Fx.on(open.side()::records))
+                    .allSatisfy(each ->
+                            assertThat(shown)
+                                    .containsEntry(
+                                            "1@" + each.place().offset(), each.record().key()));
         }
     }
 
@@ -91,7 +98,7 @@ final class LogsTruthTest {
     }
 
     private static List<DrawnElement> cells(OpenWindow open) {
-        return open.window().drawer().view().drawing().elements().stream()
+        return open.side().drawing("replicas").elements().stream()
                 .filter(element -> element.id().startsWith("cell-"))
                 .toList();
     }

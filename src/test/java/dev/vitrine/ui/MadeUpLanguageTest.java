@@ -13,10 +13,11 @@ import dev.vitrine.lesson.file.Phrases;
 import dev.vitrine.model.projection.snapshot.GroupState;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.ui.side.Place;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Tag;
@@ -130,22 +131,20 @@ final class MadeUpLanguageTest {
         for (Subject subject : subjects) {
             Fx.on(() -> {
                 window.model().selectionProperty().set(subject);
-                window.drawer().open("why");
+                window.tabs().askWhy();
                 return true;
             });
             texts.addAll(look(open));
         }
-        for (String tab : Fx.on(() -> window.drawer().ids())) {
-            if (tab.equals("wire")) {
-                // It shows the fields of a frame, which have the names of Kafka's protocol.
-                continue;
-            }
+        for (Place place : Place.values()) {
             Fx.on(() -> {
-                window.drawer().open(tab);
+                window.side().open(place);
                 return true;
             });
             texts.addAll(look(open));
         }
+        open.click("#tab-console");
+        texts.addAll(look(open));
     }
 
     private static List<String> look(OpenWindow open) {

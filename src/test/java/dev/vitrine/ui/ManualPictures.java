@@ -1,14 +1,14 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.model.projection.snapshot.Arrow;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.gallery.Exhibit;
 import dev.vitrine.picture.gallery.Exhibits;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Look;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.view.timeline.TimelineView;
 
 import javafx.application.Platform;
 import javafx.geometry.Point2D;
@@ -33,31 +33,15 @@ final class ManualPictures {
 
     private static final long SETTLING_MS = 3_000;
 
-    /// The timeline shows the failover, this long before the end of its exhibit. In the whole run,
-    /// arrows cross the labels.
-    private static final long TIMELINE_FROM_MS = 5_600;
-
-    private static final long TIMELINE_TO_MS = 2_550;
-
     /// The exhibit for each picture of a drawing.
     private static final Map<String, String> EXHIBITS =
-            Map.ofEntries(
-                    Map.entry("logs", "microscope-acks-1-lost"),
-                    Map.entry("groups", "groups-eager"),
-                    Map.entry("transactions", "transactions-states"),
-                    Map.entry("ledger", "ledger-every-fate"),
-                    Map.entry("quorum", "quorum-elected"),
-                    Map.entry("wire", "wire-produce"),
-                    Map.entry("charts", "charts-storm"),
-                    Map.entry("checks", "checks-violated"),
-                    Map.entry("why", "why-leader"),
-                    Map.entry("faults", "stage-faults"));
+            Map.of("charts", "charts-storm", "faults", "stage-faults");
 
     private ManualPictures() {}
 
     public static void main(String[] args) throws IOException {
         writeFreePlay();
-        write("timeline", Fx.on(ManualPictures::timeline));
+
         write("time-bar", TimeBarGoldenTest.picture(Look.LIGHT));
         for (Map.Entry<String, String> each : EXHIBITS.entrySet()) {
             Exhibit exhibit = Exhibits.named(each.getValue());
@@ -92,6 +76,17 @@ final class ManualPictures {
             open.robot.moveTo(0, 0);
             Await.until("the failover", () -> tellsOfFailover(open));
             write("explore", picture(window, 1_366, 768));
+            open.click("#phases-messages");
+            open.side()
+                    .clickMessage(row ->
+                            row.form() == Arrow.Form.ANSWER && row.term().equals("Metadata"));
+            open.robot.moveTo(0, 0);
+            write("messages", picture(window, 1_366, 768));
+            open.click("#phases-skip");
+            open.click("#side-details");
+            open.click(() -> open.cornerOf("group-kitchen"));
+            open.robot.moveTo(0, 0);
+            write("details", picture(window, 1_366, 768));
         }
     }
 
@@ -138,21 +133,5 @@ final class ManualPictures {
             }
         }
         return all;
-    }
-
-    private static Image timeline() {
-        Exhibit exhibit = Exhibits.named("timeline-failover");
-        TimelineView view = (TimelineView) exhibit.source().get();
-        view.filter("Produce");
-        view.show(exhibit.nowMs() - TIMELINE_FROM_MS, exhibit.nowMs() - TIMELINE_TO_MS);
-        return Picture.of(
-                view,
-                exhibit.snapshot(),
-                exhibit.nowMs(),
-                null,
-                Theme.LIGHT,
-                exhibit.width(),
-                exhibit.height(),
-                1);
     }
 }

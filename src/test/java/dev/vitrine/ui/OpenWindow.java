@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.catalogue.CourseCards;
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.common.ScaledRoot;
@@ -14,7 +15,6 @@ import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.Session;
 
 import javafx.event.EventType;
@@ -155,6 +155,10 @@ final class OpenWindow implements AutoCloseable {
         return window;
     }
 
+    SideOfWindow side() {
+        return new SideOfWindow(this);
+    }
+
     Session session() {
         return Objects.requireNonNull(window.session(), "no session");
     }
@@ -219,7 +223,11 @@ final class OpenWindow implements AutoCloseable {
                     if (view.centreOf(id) == null) {
                         pointAtOwner(view, id);
                     }
-                    return Optional.ofNullable(view.centreOf(id)).map(view::localToScreen);
+                    return Optional.ofNullable(view.centreOf(id))
+                            .map(at -> {
+                                scrollTo(view, at.getY());
+                                return view.localToScreen(at);
+                            });
                 });
     }
 
@@ -335,7 +343,7 @@ final class OpenWindow implements AutoCloseable {
                 () ->
                         enabled(query)
                                 .map(target -> {
-                                    scrollTo(target);
+                                    scrollTo(target, 0);
                                     Bounds at = target.localToScreen(target.getLayoutBounds());
                                     return new Point2D(at.getCenterX(), at.getCenterY());
                                 }));
@@ -418,11 +426,12 @@ final class OpenWindow implements AutoCloseable {
         return Stream.iterate(node, Objects::nonNull, Node::getParent);
     }
 
-    private static void scrollTo(Node target) {
+    /// @param inside the y coordinate in the target that is to be seen
+    static void scrollTo(Node target, double inside) {
         for (Node each : withParents(target).toList()) {
             if (each instanceof ScrollPane scroll) {
                 Node content = scroll.getContent();
-                double y = content.sceneToLocal(target.localToScene(0, 0)).getY();
+                double y = content.sceneToLocal(target.localToScene(0, inside)).getY();
                 double shown = scroll.getViewportBounds().getHeight();
                 double hidden = Math.max(1, content.getLayoutBounds().getHeight() - shown);
                 scroll.setVvalue(Math.clamp((y - shown / 2) / hidden, 0, 1));

@@ -9,10 +9,10 @@ import dev.vitrine.cluster.workload.Workload;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.presenter.Catalogue.Progress;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.Catalogue.Progress;
 
 import javafx.scene.control.Label;
 

@@ -11,10 +11,10 @@ import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.OwnCourse;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
 
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;

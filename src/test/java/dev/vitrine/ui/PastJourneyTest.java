@@ -8,13 +8,11 @@ import dev.vitrine.model.projection.snapshot.Snapshot.Message;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.picture.shapes.Box;
-import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.model.Forms;
 import dev.vitrine.ui.run.Session;
+import dev.vitrine.ui.side.Place;
 
-import javafx.geometry.Point2D;
 import javafx.scene.control.Labeled;
 
 import org.junit.jupiter.api.Tag;
@@ -30,7 +28,6 @@ import java.util.Objects;
 @Tag("slow")
 @Tag(Sweep.ONLY_WHOLE)
 final class PastJourneyTest {
-    private static final double DRAWER_HEIGHT = 420;
     private static final String THEN = "sent 6 = acknowledged 6 + failed 0 + pending 0";
     private static final String NOW = "sent 10 = acknowledged 10 + failed 0 + pending 0";
 
@@ -42,7 +39,7 @@ final class PastJourneyTest {
             open = opened;
             Session session = open.session();
             Fx.on(() -> {
-                open.window().drawer().height(DRAWER_HEIGHT);
+                open.window().tabs().sideWidthProperty().set(640);
                 return true;
             });
             session.create(new Forms.Topic("orders", 1, 3, 2));
@@ -50,7 +47,7 @@ final class PastJourneyTest {
             session.start(new Forms.Producer("checkout", "orders", "all", 0, "k3, k7", 0));
             long then = sends(6);
             sends(4);
-            open.click("#tab-ledger");
+            open.side().show(Place.LEDGER);
             Await.until("the ledger of now", () -> totals().equals(NOW));
             List<String> cells = readsNow();
 
@@ -60,13 +57,13 @@ final class PastJourneyTest {
                 open.window().travel().goLive();
                 return true;
             });
-            open.click("#tab-ledger");
+            open.side().show(Place.LEDGER);
             Await.until("the ledger of now again", () -> totals().equals(NOW));
 
             keepsAndOpens(folder.resolve("run.vitrine"));
             goesTo(then);
             isAsItWasThen(cells);
-            aClickOnTheTimelineGoesThere();
+            aClickInTheHistoryGoesThere();
         }
     }
 
@@ -102,7 +99,7 @@ final class PastJourneyTest {
 
     /// @return the keys of the first six records
     private List<String> readsNow() {
-        open.click("#tab-microscope");
+        open.side().show(Place.REPLICAS);
         Await.until("the records are read", () -> keys().size() == 10);
         return keys().subList(0, 6);
     }
@@ -116,21 +113,22 @@ final class PastJourneyTest {
     }
 
     private void isAsItWasThen(List<String> cells) {
-        open.click("#tab-ledger");
+        open.side().show(Place.LEDGER);
         Await.until("the ledger of then", () -> totals().equals(THEN));
-        open.click("#tab-microscope");
+        open.side().show(Place.REPLICAS);
         Await.until("the records of then", () -> keys().equals(cells));
         Message produce =
                 open.shown().messages().stream()
                         .filter(message -> message.api().equals("Produce"))
                         .findFirst()
                         .orElseThrow();
-        open.click("#tab-wire");
+        open.click("#side-messages");
         Fx.on(() -> {
             open.window().model().selectionProperty().set(new Subject.OfMessage(produce.seq()));
             return true;
         });
-        Await.until("its bytes", () -> hasElement("requestApiKey 0"));
+        open.click("#message-all");
+        Await.until("its bytes", () -> open.side().fields().contains("requestApiKey 0"));
     }
 
     private void keepsAndOpens(Path run) {
@@ -147,19 +145,10 @@ final class PastJourneyTest {
                 .isNull();
     }
 
-    private void aClickOnTheTimelineGoesThere() {
-        open.click("#tab-timeline");
-        Await.until("the timeline", () -> lens().element("timeline-axis") != null);
+    private void aClickInTheHistoryGoesThere() {
         long before = Fx.on(this::shownMs);
-        Point2D at =
-                Fx.on(() -> {
-                    Box axis = Objects.requireNonNull(lens().element("timeline-axis")).bounds();
-                    return open.window()
-                            .drawer()
-                            .view()
-                            .localToScreen(axis.x() + axis.width() * 0.9, axis.centreY());
-                });
-        open.click(() -> at);
+        open.click("#side-history");
+        open.click(".v-history-time");
         Await.until("an earlier moment", () -> shownMs() < before);
     }
 
@@ -167,26 +156,18 @@ final class PastJourneyTest {
         return Objects.requireNonNull(open.window().travel().shown()).ms();
     }
 
-    private Drawing lens() {
-        return open.window().drawer().view().drawing();
-    }
-
     private String totals() {
-        DrawnElement totals = lens().element("totals-checkout");
+        DrawnElement totals = open.side().drawing("ledger").element("totals-checkout");
         return totals == null ? "" : totals.text();
     }
 
     /// Of the records in broker 1's log, as far as they are known.
     private List<String> keys() {
-        return lens().elements().stream()
+        return open.side().drawing("replicas").elements().stream()
                 .filter(element ->
                         element.id().startsWith("cell-1-") && element.text().startsWith("k"))
                 .map(DrawnElement::text)
                 .toList();
-    }
-
-    private boolean hasElement(String text) {
-        return lens().elements().stream().anyMatch(element -> element.text().equals(text));
     }
 
     private String said() {

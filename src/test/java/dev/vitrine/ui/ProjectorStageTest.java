@@ -11,7 +11,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
-import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.presenter.LessonModel;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -8,8 +8,8 @@ import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.presenter.ChallengeModel;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.model.ChallengeModel;
 import dev.vitrine.ui.offer.Offer;
 import dev.vitrine.ui.offer.Offers;
 

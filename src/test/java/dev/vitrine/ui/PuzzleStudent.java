@@ -5,12 +5,12 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.ShownEvidence;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.Picture;
 import dev.vitrine.picture.shapes.Box;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.ChallengeModel.State;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.ChallengeModel.State;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.Session;
 
 import javafx.scene.control.ComboBox;

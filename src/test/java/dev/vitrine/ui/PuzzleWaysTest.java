@@ -8,7 +8,7 @@ import dev.vitrine.cluster.workload.ProducerPlan;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Puzzle;
-import dev.vitrine.ui.model.ChallengeModel.State;
+import dev.vitrine.presenter.ChallengeModel.State;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

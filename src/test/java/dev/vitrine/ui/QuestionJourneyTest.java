@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.CourseQuestion;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.LessonModel;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

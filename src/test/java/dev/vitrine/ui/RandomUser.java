@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.UnexpectedErrors;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
 import dev.vitrine.ui.catalogue.CourseCards;
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.run.Session;
 
 import javafx.geometry.BoundingBox;

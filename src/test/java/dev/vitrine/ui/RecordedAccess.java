@@ -8,11 +8,11 @@ import dev.vitrine.cluster.workload.ledger.RecordFate;
 import dev.vitrine.cluster.workload.ledger.RecordId;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.picture.details.ledger.LedgerPort;
+import dev.vitrine.picture.details.logs.LogPort;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.view.ledger.LedgerPort;
-import dev.vitrine.ui.view.logs.LogPort;
 
 import org.jspecify.annotations.Nullable;
 

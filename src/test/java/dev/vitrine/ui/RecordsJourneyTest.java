@@ -2,8 +2,6 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vitrine.ui.draw.DrawingView;
-
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
@@ -25,29 +23,27 @@ final class RecordsJourneyTest {
             assertThat(Fx.on(open.window().notifications()::shown))
                     .isEqualTo("The record is stored in orders-0 at offset 0.");
 
-            open.click("#tab-microscope");
-            DrawingView logs = open.window().drawer().view();
-            Await.until("its row", () -> logs.drawing().element("record-0") != null);
-            open.click(logs, "record-0");
+            open.click("#side-records");
+            open.side().clickText("Ann");
             awaitText(open, "#record-value-text", "{\n  \"total\": 9.30\n}");
             awaitText(open, "#record-headers-text", "trace: a=b\nlate: (null)");
             awaitText(open, "#record-fate", "committed");
             open.robot.type(KeyCode.ESCAPE);
-            Await.until("the inspector", () -> open.has("#inspector"));
+            Await.until("no record", () -> open.enabled("#record-panel").isEmpty());
 
             Fx.on(() -> {
                 open.window().playback().goBy(0);
                 return true;
             });
             Await.until("the past", () -> open.window().travel().shown() != null);
-            open.click(logs, "logs-search");
+            open.offer("topic-orders", "search");
             awaitText(open, "#search-state", "Found: 1 of 1 record.");
             enter(open, "#search-words", "soup");
             awaitText(open, "#search-state", "Found: 0 of 1 record.");
             enter(open, "#search-words", "A=B");
             awaitText(open, "#search-state", "Found: 1 of 1 record.");
-            open.click("#search-hits .v-mono");
-            Await.until("the hit", () -> open.node("#record-page").isVisible());
+            open.side().clickText("Ann");
+            Await.until("the hit", () -> open.enabled("#record-page").isPresent());
             awaitText(open, "#record-key-text", "Ann");
             Await.until(
                     "what was found is selected",

@@ -11,7 +11,7 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.gallery.Exhibits;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Shape;
-import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.presenter.LessonModel;
 
 import javafx.css.PseudoClass;
 import javafx.event.Event;

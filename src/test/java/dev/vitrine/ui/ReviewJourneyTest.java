@@ -7,9 +7,9 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.picture.words.ShownQuestion;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.LessonModel.Prompt;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.ui.run.Session;
 
 import javafx.scene.control.Labeled;

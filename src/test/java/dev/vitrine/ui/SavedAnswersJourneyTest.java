@@ -6,8 +6,8 @@ import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.words.ShownQuestion;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;

@@ -6,7 +6,6 @@ import dev.vitrine.Sweep;
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.draw.DrawingView;
 
 import javafx.scene.Parent;
 import javafx.scene.control.Label;
@@ -59,16 +58,7 @@ final class ScoreJourneyTest {
                     "a failover",
                     () -> ((Label) open.node("#news-more")).getText().contains("now leads"));
             SentenceCommands.run(open, "news-why");
-            Await.until(
-                    "a low view with all its lines",
-                    () -> {
-                        DrawingView why = open.window().drawer().view();
-                        return why.drawing().element("why-end") != null
-                                && why.drawing().height() <= why.getHeight()
-                                && why.getHeight()
-                                        < why.drawing().element("why-end").bounds().bottom() + 60;
-                    });
-
+            open.side().awaitText("#details-answer", "because broker");
             Fx.on(() -> {
                 open.window().travel().goTo(earlyMs);
                 return true;

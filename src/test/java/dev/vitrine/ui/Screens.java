@@ -1,13 +1,13 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.command.Scope;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Prompt;
 import dev.vitrine.ui.model.StartingPoint;
 
 import javafx.scene.control.Button;

@@ -7,10 +7,10 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Prompt;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

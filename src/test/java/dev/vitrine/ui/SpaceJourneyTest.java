@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.presenter.LessonModel;
 
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;

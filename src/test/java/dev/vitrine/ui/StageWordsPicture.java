@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StoredLesson;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
@@ -8,7 +10,10 @@ import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.details.logs.StillRecords;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
@@ -22,11 +27,6 @@ import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StoredLesson;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.application.Platform;
 

@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.export.slide.PlayedLesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -11,7 +12,6 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.run.RunData;
-import dev.vitrine.ui.slide.PlayedLesson;
 
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.EventHub;
+import dev.vitrine.export.slide.LiveLesson;
+import dev.vitrine.export.slide.PlayedSteps;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Sign;
@@ -19,8 +21,6 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.slide.LiveLesson;
-import dev.vitrine.ui.slide.PlayedSteps;
 import dev.vitrine.ui.still.PictureFaults;
 import dev.vitrine.ui.still.ReferenceCheck;
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Whatever is clicked on the stage is what the inspector tells about, with what can be done to it.
 @Tag("slow")
@@ -166,13 +167,7 @@ final class SubjectsJourneyTest {
     }
 
     private static boolean hasButtons(String... names) {
-        for (String name : names) {
-            Node button = open.window().scene().lookup("#inspector-" + name);
-            if (button == null || !button.isVisible() || button.isDisabled()) {
-                return false;
-            }
-        }
-        return true;
+        return Stream.of(names).allMatch(open.side()::offers);
     }
 
     private static List<String> texts(Node node) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import dev.vitrine.cli.pictures.KeptScreenshots;
 import dev.vitrine.cluster.workload.LessonProducer;
+import dev.vitrine.export.slide.StillSnapshots;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
@@ -22,7 +23,6 @@ import dev.vitrine.ui.course.FreePlay;
 import dev.vitrine.ui.course.Mode;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.slide.StillSnapshots;
 
 import javafx.geometry.Point2D;
 import javafx.scene.Node;

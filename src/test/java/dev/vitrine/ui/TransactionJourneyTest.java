@@ -6,7 +6,6 @@ import dev.vitrine.engine.event.TransactionState;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.snapshot.TransactionView;
 
-import javafx.scene.Node;
 import javafx.scene.control.Spinner;
 
 import org.junit.jupiter.api.AfterAll;
@@ -46,31 +45,26 @@ class TransactionJourneyTest {
         Await.until("its card", () -> open.hasElement("client-checkout"));
         open.robot.interact(() ->
                 open.window().model().selectionProperty().set(new Subject.OfClient("checkout")));
-        Await.until("its buttons", () -> button("begin") != null);
 
         beginAndSend();
         Await.until("an open transaction", () -> is(TransactionState.ONGOING));
-        open.click("#inspector-abort");
+        open.side().act("abort");
         Await.until("an aborted transaction", () -> is(TransactionState.COMPLETE_ABORT));
 
         beginAndSend();
         Await.until("the next transaction", () -> is(TransactionState.ONGOING));
-        open.click("#inspector-commit");
+        open.side().act("commit");
         Await.until("a committed transaction", () -> is(TransactionState.COMPLETE_COMMIT));
     }
 
     private static void beginAndSend() {
-        open.click("#inspector-begin");
+        open.side().act("begin");
         Await.until(
                 "the producer has begun",
                 () ->
                         open.session().run().workload().lastCall("checkout")
                                 == TransactionCall.BEGIN);
-        open.click("#inspector-send-1");
-    }
-
-    private static Node button(String name) {
-        return open.window().scene().lookup("#inspector-" + name);
+        open.side().act("send-1");
     }
 
     private static boolean is(TransactionState state) {

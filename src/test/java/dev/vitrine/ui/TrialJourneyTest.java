@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Prompt;
 
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;

@@ -8,13 +8,13 @@ import dev.vitrine.cluster.workload.ProducerPlan;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonReader;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.run.saved.ClusterFile;
 import dev.vitrine.run.saved.KeptCluster;
 import dev.vitrine.run.saved.KeptClusters;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.model.LessonModel;
 
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.picture.gallery.Exhibit;
 import dev.vitrine.picture.gallery.Exhibits;
 import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.side.SideTab;
 
 import javafx.scene.AccessibleRole;
 import javafx.scene.Parent;
@@ -44,17 +45,11 @@ final class ViolatedChipTest {
         return (MenuButton) window.scene().lookup("#problems");
     }
 
-    private static String lensAfter(WindowParts window, Runnable action) {
-        window.drawer().open("timeline");
-        action.run();
-        return window.drawer().shownProperty().get();
-    }
-
     @Test
     void pressingItOpensTheChecks() {
         List<String> opened =
                 in(
-                        "checks-violated",
+                        "metrics-violated",
                         1_440,
                         false,
                         window -> {
@@ -63,9 +58,13 @@ final class ViolatedChipTest {
                             assertThat(chip.isFocusTraversable()).isTrue();
                             assertThat(chip.getAccessibleRole())
                                     .isEqualTo(AccessibleRole.MENU_BUTTON);
-                            return List.of(lensAfter(window, Menus.itemsOf(chip).getFirst()::fire));
+                            window.side().choose(SideTab.HISTORY);
+                            Menus.itemsOf(chip).getFirst().fire();
+                            CannedWindow.settle(window);
+                            return SideOfWindow.texts(window.scene().lookup("#fold-checks"));
                         });
-        assertThat(opened).containsExactly("checks");
+        assertThat(opened)
+                .anyMatch(text -> text.endsWith("orders-1 epoch 1: broker 3 and broker 2"));
     }
 
     @Test
@@ -85,7 +84,7 @@ final class ViolatedChipTest {
     void itFitsAmongTheOthers(int width, boolean projector) {
         List<String> faults =
                 in(
-                        "checks-violated",
+                        "metrics-violated",
                         width,
                         projector,
                         window -> {

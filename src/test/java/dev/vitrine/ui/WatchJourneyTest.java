@@ -13,7 +13,6 @@ import dev.vitrine.run.LiveRun;
 import dev.vitrine.ui.model.StartingPoint;
 
 import javafx.scene.control.Label;
-import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 
@@ -53,7 +52,7 @@ final class WatchJourneyTest {
                     };
             other.cluster().awaitReady(Duration.ofMinutes(2));
             other.executor().executeAll(StartingPoint.ORDERS.actions());
-            open.click("#tab-microscope");
+            open.click("#tab-console");
             open.click("#watch-cluster");
             Await.until("the form", () -> open.has("#watch-address"));
             Fx.on(() -> {
@@ -85,16 +84,11 @@ final class WatchJourneyTest {
             for (String id : List.of("#add", "#undo", "#time-pause")) {
                 assertThat(Fx.on(() -> open.node(id).isVisible())).as(id).isFalse();
             }
-            assertThat(Fx.on(() -> open.window().drawer().ids()))
-                    .doesNotContain("console", "microscope");
+            assertThat(Fx.on(() -> open.window().drawer().ids())).containsExactly("charts");
             assertThat(hasFetched.getAsBoolean()).isFalse();
             open.offer("topic-orders", "search");
             open.robot.type(KeyCode.ENTER);
-            Await.until(
-                    "records",
-                    () ->
-                            open.has(".v-hits")
-                                    && !((ListView<?>) open.node(".v-hits")).getItems().isEmpty());
+            Await.until("records", () -> !open.side().records().isEmpty());
             assertThat(hasFetched.getAsBoolean()).isTrue();
         }
     }

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.common.WindowPreferences.Layout;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.Session;
 
 import javafx.scene.control.Labeled;

@@ -13,7 +13,9 @@ import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.panel.FilmBar;
+import dev.vitrine.ui.side.SideTab;
 
+import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
 import javafx.geometry.Side;
 import javafx.scene.Node;
@@ -38,10 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// In a window of every size, enlarged by any percentage or for a projector, what stands in a row
@@ -131,7 +131,7 @@ class WindowFitsTest {
                 CannedWindow.settle(window);
                 found.addAll(beyond(width));
             }
-            if (!window.panels().showsInspector()) {
+            if (!window.side().isVisible()) {
                 window.panels().toggle(Side.RIGHT);
                 CannedWindow.settle(window);
                 found.addAll(beyond(width));
@@ -145,7 +145,8 @@ class WindowFitsTest {
     /// What reaches beyond the window's right edge.
     private static List<String> beyond(double width) {
         List<String> found = new ArrayList<>();
-        for (String part : List.of(".v-toolbar", "#metric-strip", "#stage", "#drawer")) {
+        for (String part :
+                List.of(".v-toolbar", "#metric-strip", "#stage", "#drawer", "#side-panel")) {
             Node node = window.scene().lookup(part);
             double right = node == null ? 0 : node.localToScene(node.getLayoutBounds()).getMaxX();
             // A row of pixels may be shared with what is beyond.
@@ -180,14 +181,21 @@ class WindowFitsTest {
             int width, int height, int percent, boolean projector) {
         return Fx.on(() -> {
             show(width, height, percent, projector);
-            window.tabs().openNext(0);
             List<String> found = new ArrayList<>();
-            for (String tab : window.drawer().ids()) {
-                window.drawer().open(tab);
+            for (String view : window.drawer().ids()) {
+                window.drawer().open(view);
                 CannedWindow.settle(window);
-                for (String row : List.of("#drawer-head", "#drawer-tools")) {
-                    for (String fault : Fitting.faults(row(row))) {
-                        found.add(tab + ": " + fault);
+                found.addAll(Fitting.faults(row(".v-drawer-head")));
+                found.addAll(beyond(width));
+            }
+            window.drawer().open(Drawer.CHARTS);
+            for (SideTab tab : List.of(SideTab.values()).reversed()) {
+                window.side().open(tab);
+                CannedWindow.settle(window);
+                for (Node bar :
+                        window.side().lookupAll("#" + tab.id() + " > HBox, #story > HBox")) {
+                    if (bar.isVisible()) {
+                        found.addAll(Fitting.faults((Parent) bar));
                     }
                 }
                 found.addAll(beyond(width));
@@ -216,63 +224,24 @@ class WindowFitsTest {
         });
     }
 
-    @Test
-    void aLensIsHigherThanTheEventsUntilSomebodyChoosesItsHeight() {
-        List<Double> heights =
-                Fx.on(() -> {
-                    show(1_440, 900, 100, false);
-                    List<Double> found = new ArrayList<>();
-                    for (String tab : List.of("timeline", Drawer.STORY)) {
-                        window.drawer().open(tab);
-                        CannedWindow.settle(window);
-                        found.add(window.drawer().getHeight());
-                    }
-                    window.drawer().height(222);
-                    window.drawer().open("timeline");
-                    CannedWindow.settle(window);
-                    found.add(window.drawer().getHeight());
-                    window.drawer().open(Drawer.STORY);
-                    window.drawer().height(0);
-                    return found;
-                });
-        assertThat(heights).containsExactly(366.0, 172.0, 222.0);
-    }
-
-    @Test
-    void tabsStandStillWhicheverIsOpenAndTheFoldsInLineWithWhatTheyFold() {
+    @ParameterizedTest(name = "{0}×{1}")
+    @CsvSource({"800, 700", "1024, 640", "1366, 768", "1920, 1080"})
+    void theSidePanelCoversNothing(int width, int height) {
         Fx.on(() -> {
-            show(1_440, 900, 100, false);
-            Set<Double> places = new HashSet<>();
-            for (String tab : window.drawer().ids()) {
-                window.drawer().open(tab);
-                CannedWindow.settle(window);
-                places.add(middle("#tab-story"));
-                assertThat(middle("#fold-bottom")).isCloseTo(middle("#drawer-head"), within(1.0));
+            show(width, height, 100, false);
+            Bounds panel = window.side().localToScene(window.side().getLayoutBounds());
+            assertThat(panel.getWidth()).isGreaterThanOrEqualTo(340);
+            for (String part : List.of("#stage", ".v-news", "#drawer", "#time", ".v-toolbar")) {
+                Bounds at = node(part).localToScene(node(part).getLayoutBounds());
+                assertThat(
+                                panel.intersects(
+                                        at.getMinX() + 1,
+                                        at.getMinY() + 1,
+                                        at.getWidth() - 2,
+                                        at.getHeight() - 2))
+                        .as(part)
+                        .isFalse();
             }
-            assertThat(places).hasSize(1);
-            for (String side : List.of("left", "right")) {
-                Node fold = node("#fold-" + side);
-                assertThat(middle("#fold-" + side))
-                        .as(side)
-                        .isCloseTo(middle(fold.getParent().lookup(".v-heading")), within(1.0));
-            }
-            window.drawer().open(Drawer.STORY);
-            return true;
-        });
-    }
-
-    @Test
-    void inAWindowOfEverydaySizeTheToolsOfEachTabStandBesideIt() {
-        Fx.on(() -> {
-            show(1_280, 720, 100, false);
-            for (String tab : window.drawer().ids()) {
-                window.drawer().open(tab);
-                CannedWindow.settle(window);
-                assertThat(node("#drawer-tools").getParent().getParent())
-                        .as(tab)
-                        .isEqualTo(node("#drawer-head"));
-            }
-            window.drawer().open(Drawer.STORY);
             return true;
         });
     }
@@ -283,7 +252,7 @@ class WindowFitsTest {
             show(1_440, 900, 100, false);
             window.model().selectionProperty().set(new Subject.OfNode(1));
             CannedWindow.settle(window);
-            for (String action : List.of("kill", "lose-power", "slow", "corrupt")) {
+            for (String action : List.of("kill", "stop", "pause", "more")) {
                 Region button = (Region) node("#inspector-" + action);
                 assertThat(button.getBackground().getFills())
                         .as(action)
@@ -298,11 +267,11 @@ class WindowFitsTest {
     void aFoldedDrawerHasOnlyItsTabs() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
-            double before = middle("#tab-story");
+            double before = middle("#tab-charts");
             window.panels().toggle(Side.BOTTOM);
             CannedWindow.settle(window);
-            assertThat(window.scene().lookup("#drawer")).isNull();
-            assertThat(middle("#tab-story")).isEqualTo(before);
+            assertThat(window.drawer().isVisible()).isFalse();
+            assertThat(middle("#tab-charts")).isEqualTo(before);
             window.panels().toggle(Side.BOTTOM);
             return true;
         });
@@ -389,7 +358,7 @@ class WindowFitsTest {
             show(1_440, 900, 100, false);
             window.model().selectionProperty().set(new Subject.OfPartition("orders", 1));
             CannedWindow.settle(window);
-            DrawingView logs = (DrawingView) node("#inspector-microscope");
+            DrawingView logs = (DrawingView) node("#details-replicas");
             assertThat(logs.getHeight()).isGreaterThanOrEqualTo(logs.drawing().height());
             assertThat(logs.drawing().height()).isGreaterThan(60);
             window.model().selectionProperty().set(null);

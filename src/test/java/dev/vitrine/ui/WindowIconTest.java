@@ -3,6 +3,7 @@ package dev.vitrine.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Generated;
+import dev.vitrine.ui.frame.WindowIcon;
 
 import javafx.scene.image.Image;
 

@@ -85,11 +85,13 @@ final class WindowJourneyTest {
         open.clickBroker(2);
         open.robot.type(KeyCode.DIGIT1);
         Await.until("broker 1 is selected", () -> titleIs("Broker 1"));
+        open.click("#side-history");
         open.click("#story-filter").write("k?");
         String typed = Fx.on(() -> ((TextInputControl) open.node("#story-filter")).getText());
         assertThat(typed).isEqualTo("k?");
         assertThat(open.element("broker-1").state()).isEqualTo("RUNNING");
         open.robot.eraseText(2);
+        open.click("#side-details");
         open.clickBroker(2);
     }
 
@@ -98,7 +100,7 @@ final class WindowJourneyTest {
     @Tag(Sweep.ONLY_WHOLE)
     void keysSheetComesAndGoesWhereverTheFocusIs() {
         Fx.on(() -> {
-            open.robot.lookup("#story-trouble").query().requestFocus();
+            open.robot.lookup("#tab-charts").query().requestFocus();
             return true;
         });
         open.robot.type(KeyCode.F1);

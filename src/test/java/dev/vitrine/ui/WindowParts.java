@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.FilePrompt;
@@ -21,14 +22,19 @@ import dev.vitrine.ui.course.Mode;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.course.StudentProgress;
 import dev.vitrine.ui.draw.DrawingView;
+import dev.vitrine.ui.frame.Overlays;
+import dev.vitrine.ui.frame.Panels;
+import dev.vitrine.ui.frame.RunTools;
+import dev.vitrine.ui.frame.ViewTabs;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.model.WindowModel;
+import dev.vitrine.ui.page.CourseSwitch;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
 import dev.vitrine.ui.run.TimeTravel;
+import dev.vitrine.ui.side.SidePanel;
 
 import javafx.scene.Scene;
 import javafx.stage.Stage;
@@ -48,6 +54,9 @@ final class WindowParts implements AutoCloseable {
         for (String panel : List.of("left", "right", "bottom", "metrics")) {
             preferences.open(panel, true);
         }
+        preferences.sideTab("details");
+        preferences.sideWidth(340);
+        preferences.drawerHeight(160);
         window = new VitrineWindow(options, preferences, library);
         first = null;
     }
@@ -180,6 +189,10 @@ final class WindowParts implements AutoCloseable {
 
     ViewTabs tabs() {
         return window.tabs;
+    }
+
+    SidePanel side() {
+        return window.tabs.side();
     }
 
     Drawer drawer() {

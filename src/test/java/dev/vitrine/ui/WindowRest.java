@@ -1,13 +1,13 @@
 package dev.vitrine.ui;
 
 import dev.vitrine.cluster.live.time.DilatableClock;
+import dev.vitrine.export.slide.StillSnapshots;
 import dev.vitrine.lesson.challenge.Activity;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.run.Session;
-import dev.vitrine.ui.slide.StillSnapshots;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.export.slide.StillSnapshots;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.paint.Picture;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.slide.StillSnapshots;
 import dev.vitrine.ui.still.PictureText;
 import dev.vitrine.ui.still.RepeatableSnapshot;
 import dev.vitrine.ui.still.Screenshot;

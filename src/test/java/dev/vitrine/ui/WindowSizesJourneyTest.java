@@ -70,9 +70,9 @@ final class WindowSizesJourneyTest {
     @Test
     void freePlayWithAllPanelsAndForms() {
         open = OpenWindow.withOrders();
-        resize("events", TIME_BAR, TOP_BAR, "#tab-story");
-        open.click("#tab-timeline");
-        resize("a view", TIME_BAR, TOP_BAR, "#tab-story");
+        resize("events", TIME_BAR, TOP_BAR, "#tab-charts");
+        open.click("#side-messages");
+        resize("a view", TIME_BAR, TOP_BAR, "#tab-charts");
         open.choose("time-film");
         resize("the film bar", TIME_BAR, TOP_BAR, "#film-close");
         open.click("#film-close");
@@ -94,9 +94,9 @@ final class WindowSizesJourneyTest {
         try {
             resize("a puzzle", "#move-other", "#puzzle MoveButtons .button");
             open.exploreFreely();
-            open.click("#tab-timeline");
+            open.click("#side-messages");
             open.robot.press(KeyCode.SHIFT).type(KeyCode.LEFT).release(KeyCode.SHIFT);
-            resize("the past", "#time-live", TIME_BAR, TOP_BAR, "#tab-story");
+            resize("the past", "#time-live", TIME_BAR, TOP_BAR, "#tab-charts");
         } finally {
             speak(LessonLibrary.ENGLISH);
         }

@@ -5,8 +5,8 @@ import com.github.difflib.patch.AbstractDelta;
 import com.github.difflib.patch.DeltaType;
 
 import dev.vitrine.cluster.live.files.RetriedFiles;
+import dev.vitrine.export.handout.Html;
 import dev.vitrine.support.output.OutputKind;
-import dev.vitrine.ui.handout.Html;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.vitrine.cli.pictures;
 
 import dev.vitrine.cluster.live.files.FileErrors;
+import dev.vitrine.paint.PictureDifference;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.support.failure.CommandException;
-import dev.vitrine.ui.draw.PictureDifference;
 import dev.vitrine.ui.still.Screenshot;
 
 import org.jspecify.annotations.Nullable;

@@ -3,9 +3,9 @@ package dev.vitrine.cli.pictures;
 import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.cluster.live.files.FileErrors;
 import dev.vitrine.cluster.live.files.RetriedFiles;
+import dev.vitrine.paint.Picture;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
-import dev.vitrine.ui.draw.Picture;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.vitrine.cli.pictures;
 
+import dev.vitrine.paint.PictureDifference;
 import dev.vitrine.picture.shapes.Box;
-import dev.vitrine.ui.draw.PictureDifference;
 import dev.vitrine.ui.still.PictureText;
 import dev.vitrine.ui.still.Screenshot;
 

@@ -204,6 +204,10 @@ public final class LessonSchema {
                             "tab",
                             new OneOf(
                                     List.of(
+                                            "details",
+                                            "messages",
+                                            "records",
+                                            "history",
                                             "timeline",
                                             "logs",
                                             "microscope",
@@ -215,8 +219,9 @@ public final class LessonSchema {
                                             "charts",
                                             "checks",
                                             "why")),
-                            "The tab to open below the picture. microscope is the same as logs."
-                                    + " checks and why open only in Explore freely."));
+                            "What to open beside the picture: a tab of the side panel, a part of"
+                                + " its details, or the charts. timeline and wire are the same as"
+                                + " messages, why as details, and microscope as logs."));
 
     public static final ObjectSchema STEP =
             object(

@@ -157,6 +157,14 @@ final class EpisodePlayer {
         return found.isPresent();
     }
 
+    /// Pauses the phase that [#replay] has begun, at the moment when the messages of a turn arrive.
+    ///
+    /// @param turn -1 for the result of the phase
+    void holdAt(int turn) {
+        inPhaseMs = turn < 0 ? times.leadMs() : (turn + 1) * times.turnMs() - 1;
+        setPaused(true);
+    }
+
     /// Makes the way of a record known, so that [#replay] can show it.
     void follow(Episode way) {
         episodes.follow(way);

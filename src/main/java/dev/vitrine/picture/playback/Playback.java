@@ -367,6 +367,18 @@ public final class Playback {
         }
     }
 
+    /// Shows the messages of one turn of a phase, and pauses there.
+    ///
+    /// @param turn -1 for the result of the phase
+    public void holdAt(long episode, int index, int turn) {
+        replay(episode, index);
+        if (film != null) {
+            film.setPlaying(false);
+        } else if (episodes.isReplay()) {
+            episodes.holdAt(turn);
+        }
+    }
+
     /// Shows the way of a record in slow motion, and then returns.
     ///
     /// @return completes on the playback's thread; with false if the recording lacks the record's

@@ -32,6 +32,9 @@ public record DrawingInput(
         long frameMs) {
     public static final long NO_PULSE = -1;
 
+    /// The duration of a request's animation while the clock runs at full speed.
+    public static final double TRAVEL_MS = 700;
+
     /// Creates the input for a still picture without highlights.
     public DrawingInput(
             Snapshot snapshot,

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// Turns a snapshot into a drawing. A source may have state besides its input: view settings (zoom,
 /// filter, unfolded parts), and values from its setters, such as the options of a lesson.
 public interface DrawingSource {
-    /// Short and unique: `stage`, `timeline`.
+    /// Short and unique: `stage`, `charts`.
     String id();
 
     /// The drawing may be higher than `input` asks for; the view then scrolls.
@@ -50,13 +50,6 @@ public interface DrawingSource {
     ///
     /// @return whether this source handled the event; then a redraw is needed
     default boolean pressed(DrawnElement element) {
-        return false;
-    }
-
-    /// Called for a click at a point that has no element to select or press.
-    ///
-    /// @return whether this source handled the click; then a redraw is needed
-    default boolean pressed(double x, double y) {
         return false;
     }
 

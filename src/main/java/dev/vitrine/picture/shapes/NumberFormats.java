@@ -76,4 +76,9 @@ public final class NumberFormats {
         }
         return positive / HOUR_MS + " h";
     }
+
+    /// Formats a duration that may be short: `640 ms`, `1.5 s`.
+    public static String brief(long ms) {
+        return ms < 1_000 ? say("%s ms", Math.max(0, ms)) : duration(ms);
+    }
 }

@@ -76,7 +76,7 @@ public final class CsvFile {
         return hasComma ? digits.replace('.', ',') : digits;
     }
 
-    private static String harmless(String text) {
+    public static String harmless(String text) {
         return FORMULA.matcher(text).lookingAt() ? "'" + text : text;
     }
 

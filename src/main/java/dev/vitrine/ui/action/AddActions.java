@@ -3,9 +3,9 @@ package dev.vitrine.ui.action;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Action;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.panel.AddPopovers;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Undo;

@@ -1,6 +1,6 @@
 package dev.vitrine.ui.catalogue;
 
-import dev.vitrine.ui.model.Catalogue.Entry;
+import dev.vitrine.presenter.Catalogue.Entry;
 
 import javafx.geometry.Orientation;
 import javafx.scene.layout.Region;

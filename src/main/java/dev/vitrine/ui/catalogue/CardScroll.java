@@ -1,6 +1,6 @@
 package dev.vitrine.ui.catalogue;
 
-import dev.vitrine.ui.model.Catalogue.Entry;
+import dev.vitrine.presenter.Catalogue.Entry;
 import dev.vitrine.ui.panel.PanelStyles;
 
 import javafx.geometry.Bounds;

@@ -5,14 +5,14 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.search.SearchIndex;
+import dev.vitrine.paint.Theme;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Catalogue.Entry;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.draw.Modifiers;
 import dev.vitrine.ui.glossary.GlossaryPanel;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Catalogue.Entry;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.LiveText;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ObservableValue;

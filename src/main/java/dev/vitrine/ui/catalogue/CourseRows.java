@@ -5,9 +5,9 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.file.Course;
 import dev.vitrine.lesson.file.Glossary;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Catalogue.Entry;
 import dev.vitrine.ui.catalogue.PartIndex.Item;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Catalogue.Entry;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.Styles;
 

@@ -3,12 +3,12 @@ package dev.vitrine.ui.catalogue;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.search.SearchIndex;
 import dev.vitrine.picture.CardPicture;
+import dev.vitrine.presenter.Catalogue;
 import dev.vitrine.ui.course.CardPictures;
 import dev.vitrine.ui.course.LessonList;
 import dev.vitrine.ui.course.Lessons;
 import dev.vitrine.ui.course.StudentProgress;
 import dev.vitrine.ui.course.UserLessons;
-import dev.vitrine.ui.model.Catalogue;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -3,14 +3,14 @@ package dev.vitrine.ui.catalogue;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.CardPicture;
+import dev.vitrine.presenter.Catalogue.Entry;
+import dev.vitrine.presenter.Catalogue.Progress;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.model.Catalogue.Entry;
-import dev.vitrine.ui.model.Catalogue.Progress;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PanelStyles;
 import dev.vitrine.ui.theme.PanelIcon;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;

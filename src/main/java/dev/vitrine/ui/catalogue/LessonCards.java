@@ -1,9 +1,9 @@
 package dev.vitrine.ui.catalogue;
 
 import dev.vitrine.lesson.file.AnswerSheet;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Catalogue.Entry;
-import dev.vitrine.ui.theme.Theme;
+import dev.vitrine.paint.Theme;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Catalogue.Entry;
 
 import org.jspecify.annotations.Nullable;
 

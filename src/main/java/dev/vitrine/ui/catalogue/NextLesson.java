@@ -2,8 +2,8 @@ package dev.vitrine.ui.catalogue;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Catalogue.Entry;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Catalogue.Entry;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.Styles;
 

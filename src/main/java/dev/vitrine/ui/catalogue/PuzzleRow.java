@@ -1,6 +1,6 @@
 package dev.vitrine.ui.catalogue;
 
-import dev.vitrine.ui.model.Catalogue;
+import dev.vitrine.presenter.Catalogue;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.scene.control.Button;

@@ -7,7 +7,7 @@ import dev.vitrine.lesson.file.CourseQuestion;
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.search.QuestionSearch;
 import dev.vitrine.lesson.search.SearchIndex;
-import dev.vitrine.ui.model.Catalogue;
+import dev.vitrine.presenter.Catalogue;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.scene.Node;

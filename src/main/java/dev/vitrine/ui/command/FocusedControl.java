@@ -13,7 +13,10 @@ import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.Slider;
 import javafx.scene.control.Spinner;
+import javafx.scene.control.TabPane;
+import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.control.TreeTableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
@@ -61,10 +64,14 @@ final class FocusedControl {
         }
         return isFormOpen.getAsBoolean()
                 || switch (code) {
-                    case SPACE, ENTER -> takesSpace(Scope.LESSON_VIEW.contains(scope));
+                    case SPACE, ENTER ->
+                            (code == KeyCode.ENTER && isInRows())
+                                    || takesSpace(Scope.LESSON_VIEW.contains(scope));
                     case LEFT, RIGHT, PAGE_UP, PAGE_DOWN ->
-                            isTyping() || (isIn(Slider.class) && !pressed.isShiftDown());
-                    case UP, DOWN -> isTyping() || isIn(DrawingView.class) || isIn(ListView.class);
+                            isTyping()
+                                    || (isIn(Slider.class) && !pressed.isShiftDown())
+                                    || takesArrows(code);
+                    case UP, DOWN -> isTyping() || isIn(DrawingView.class) || isInRows();
                     default -> isTyping();
                 };
     }
@@ -107,6 +114,18 @@ final class FocusedControl {
                         .map(MenuButton.class::cast)
                         .anyMatch(each ->
                                 each.isShowing() || (moves && each.isHover() && !bar.isHover()));
+    }
+
+    private boolean isInRows() {
+        return isIn(ListView.class) || isIn(TableView.class) || isIn(TreeTableView.class);
+    }
+
+    /// Rows turn their pages, a tree folds, and tabs that the keyboard has reached go to the next.
+    private boolean takesArrows(KeyCode code) {
+        return code.isArrowKey()
+                ? isIn(TreeTableView.class)
+                        || (scene.getFocusOwner() instanceof TabPane && !hasClicked)
+                : isInRows();
     }
 
     private boolean isTyping() {

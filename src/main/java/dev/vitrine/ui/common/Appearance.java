@@ -1,8 +1,8 @@
 package dev.vitrine.ui.common;
 
+import dev.vitrine.paint.Theme;
 import dev.vitrine.ui.lesson.LessonStyles;
 import dev.vitrine.ui.panel.PanelStyles;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.application.ColorScheme;
 import javafx.application.ConditionalFeature;
@@ -91,6 +91,7 @@ public final class Appearance {
         scene.getStylesheets()
                 .addAll(
                         PanelStyles.sheet(),
+                        PanelStyles.sideSheet(),
                         LessonStyles.sheet(),
                         popups(root.factorProperty().get()));
         parts.forEach(part -> part.accept(now));

@@ -3,7 +3,7 @@ package dev.vitrine.ui.common;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.AnswerSheet.Entry;
 import dev.vitrine.lesson.file.AnswerSheet.Solution;
-import dev.vitrine.ui.model.Catalogue.Progress;
+import dev.vitrine.presenter.Catalogue.Progress;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

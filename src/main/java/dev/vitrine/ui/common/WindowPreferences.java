@@ -3,7 +3,6 @@ package dev.vitrine.ui.common;
 import dev.vitrine.cluster.live.OperatingSystem;
 import dev.vitrine.picture.playback.SlowMotion;
 import dev.vitrine.picture.scene.ZoomLevel;
-import dev.vitrine.ui.panel.Drawer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -193,9 +192,9 @@ public final class WindowPreferences {
         set("percent", Integer.toString(percent));
     }
 
-    /// The open tab below the stage.
+    /// The view below the stage. Earlier versions stored views here that are now in the side panel.
     public String tab() {
-        return kept.getProperty("lens", Drawer.STORY);
+        return kept.getProperty("lens", "story");
     }
 
     public void tab(String id) {
@@ -227,6 +226,24 @@ public final class WindowPreferences {
 
     public void drawerHeight(double height) {
         set("drawer", Long.toString(Math.round(height)));
+    }
+
+    /// The width of the side panel; zero for the usual one.
+    public double sideWidth() {
+        return number("side-width", 0, SIDE_MAX, 0);
+    }
+
+    public void sideWidth(double width) {
+        set("side-width", Long.toString(Math.round(width)));
+    }
+
+    /// The tab of the side panel; empty before the user has chosen one.
+    public String sideTab() {
+        return kept.getProperty("side", "");
+    }
+
+    public void sideTab(String id) {
+        set("side", id);
     }
 
     /// The student's work in Vitrine's own course.

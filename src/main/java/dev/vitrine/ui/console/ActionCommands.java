@@ -22,6 +22,7 @@ import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
+import dev.vitrine.presenter.ConsoleLine;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,6 +6,7 @@ import dev.vitrine.cluster.workload.WorkloadException;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.model.fault.FaultSyntaxException;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.presenter.ConsoleLine;
 import dev.vitrine.ui.model.InvalidInput;
 
 import javafx.scene.control.Button;

@@ -15,6 +15,7 @@ import dev.vitrine.cluster.tools.ToolProcess;
 import dev.vitrine.cluster.tools.TutorialCommands;
 import dev.vitrine.engine.config.Secrets;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.presenter.ConsoleLine;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.run.action.CommandRunner;

@@ -4,7 +4,10 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.tools.OutputLines;
 import dev.vitrine.cluster.tools.OutputValue;
-import dev.vitrine.ui.console.ValueMarks.Mark;
+import dev.vitrine.presenter.ConsoleLine;
+import dev.vitrine.presenter.ValueMarks;
+import dev.vitrine.presenter.ValueMarks.Mark;
+import dev.vitrine.presenter.ValueMeaning;
 import dev.vitrine.ui.draw.Modifiers;
 
 import javafx.beans.property.DoubleProperty;

@@ -11,6 +11,7 @@ import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.shapes.TextStyle;
+import dev.vitrine.presenter.ValueMeaning;
 import dev.vitrine.ui.draw.DrawingView;
 
 import javafx.geometry.Insets;

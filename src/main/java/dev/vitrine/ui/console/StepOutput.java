@@ -1,13 +1,13 @@
 package dev.vitrine.ui.console;
 
 import dev.vitrine.cluster.tools.CommandOutput;
-import dev.vitrine.cluster.tools.OutputReader;
 import dev.vitrine.picture.words.ShownQuestion;
-import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.presenter.ConsoleLine;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.ValueMarks;
 
 import javafx.scene.Node;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
@@ -33,7 +33,7 @@ public final class StepOutput {
     ///   console's font size
     /// @param choose receives the answer whose value the student has clicked
     public static Node of(LessonModel model, double width, LongConsumer choose) {
-        List<ConsoleLine> lines = lines(model.references().outputsProperty().get());
+        List<ConsoleLine> lines = ConsoleLine.of(model.references().outputsProperty().get());
         ShownQuestion asked = model.questionProperty().get();
         OutputPane pane = new OutputPane();
         pane.setId("step-output");
@@ -56,18 +56,7 @@ public final class StepOutput {
 
     /// Returns the commands and their output as lines of plain text.
     public static List<String> texts(List<CommandOutput> outputs) {
-        return lines(outputs).stream().map(ConsoleLine::text).toList();
-    }
-
-    static List<ConsoleLine> lines(List<CommandOutput> outputs) {
-        List<ConsoleLine> lines = new ArrayList<>();
-        for (CommandOutput output : outputs) {
-            lines.add(ConsoleLine.typed("$ " + output.line()));
-            output.input().forEach(line -> lines.add(ConsoleLine.typed(">" + line)));
-            OutputReader reader = new OutputReader(output.command());
-            lines.addAll(ConsoleLine.output(reader, output.dropped(), output.compact().lines()));
-        }
-        return lines;
+        return ConsoleLine.of(outputs).stream().map(ConsoleLine::text).toList();
     }
 
     static int letterSize(List<ConsoleLine> lines, double width) {

@@ -3,12 +3,12 @@ package dev.vitrine.ui.course;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.presenter.AutoModel;
+import dev.vitrine.presenter.AutoModel.State;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.ui.course.AutoScript.Input;
 import dev.vitrine.ui.course.AutoScript.Kind;
-import dev.vitrine.ui.model.AutoModel;
-import dev.vitrine.ui.model.AutoModel.State;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.run.CurrentSession;
 
 import javafx.animation.AnimationTimer;

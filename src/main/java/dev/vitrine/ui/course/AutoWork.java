@@ -1,5 +1,6 @@
 package dev.vitrine.ui.course;
 
+import dev.vitrine.presenter.AutoModel;
 import dev.vitrine.ui.course.ProgressEvent.Achievement;
 import dev.vitrine.ui.course.ProgressEvent.Answered;
 import dev.vitrine.ui.course.ProgressEvent.Finished;
@@ -8,7 +9,6 @@ import dev.vitrine.ui.course.ProgressEvent.Judged;
 import dev.vitrine.ui.course.ProgressEvent.Solved;
 import dev.vitrine.ui.course.ProgressEvent.StepReached;
 import dev.vitrine.ui.course.ProgressEvent.Tested;
-import dev.vitrine.ui.model.AutoModel;
 
 /// Tracks which steps *Auto* has played, so that only the student's own achievements count. A
 /// challenge and each half of a puzzle count as one step. Use it only on the JavaFX thread.

@@ -6,9 +6,9 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.picture.CardPicture;
 import dev.vitrine.picture.scene.StepNeeds;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
-import dev.vitrine.ui.model.Futures;
 
 import javafx.application.Platform;
 

@@ -3,6 +3,7 @@ package dev.vitrine.ui.course;
 import dev.vitrine.cluster.live.CapturedBytes;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.engine.event.StoredName;
+import dev.vitrine.export.slide.LiveLesson;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.Diagnosis;
@@ -12,7 +13,6 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.slide.LiveLesson;
 
 import org.jspecify.annotations.Nullable;
 

@@ -10,10 +10,10 @@ import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.Plans;
 import dev.vitrine.lesson.json.LessonFileException;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Catalogue.Entry;
-import dev.vitrine.ui.model.Catalogue.Part;
-import dev.vitrine.ui.model.Catalogue.Progress;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Catalogue.Entry;
+import dev.vitrine.presenter.Catalogue.Part;
+import dev.vitrine.presenter.Catalogue.Progress;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

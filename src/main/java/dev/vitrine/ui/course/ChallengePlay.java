@@ -15,12 +15,12 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.playback.Playback;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.ChallengeModel.State;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.ForwardingAudience;
 import dev.vitrine.run.player.Player;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.ChallengeModel.State;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.Session;
 
 import org.jspecify.annotations.Nullable;

@@ -4,11 +4,11 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.ChallengeModel.State;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.ChallengeModel.State;
-import dev.vitrine.ui.model.Futures;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunFiles;
 

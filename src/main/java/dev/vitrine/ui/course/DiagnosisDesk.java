@@ -2,8 +2,8 @@ package dev.vitrine.ui.course;
 
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.presenter.DiagnosisCount;
 import dev.vitrine.ui.console.ConsolePane;
-import dev.vitrine.ui.model.DiagnosisCount;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;

@@ -6,9 +6,9 @@ import dev.vitrine.picture.playback.Direction;
 import dev.vitrine.picture.playback.Direction.Screen;
 import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.picture.scene.StageOptions;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 
 import org.jspecify.annotations.Nullable;
 

@@ -27,7 +27,7 @@ public final class LessonFocus {
 
     private boolean hasChosen;
 
-    /// @param tabs chooses a tab below the stage by its id; a closed panel stays closed
+    /// @param tabs chooses a tab by its name; a closed panel stays closed
     public LessonFocus(
             WindowModel model, StageLayout layout, DrawingView stage, Consumer<String> tabs) {
         this.model = model;

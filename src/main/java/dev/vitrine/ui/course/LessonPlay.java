@@ -25,13 +25,13 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.Votes;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Check;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Turn;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.course.ProgressEvent.Achievement;
-import dev.vitrine.ui.model.Futures;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Check;
-import dev.vitrine.ui.model.LessonModel.Prompt;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

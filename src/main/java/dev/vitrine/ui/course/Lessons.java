@@ -6,16 +6,16 @@ import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Catalogue.Entry;
+import dev.vitrine.presenter.Catalogue.Progress;
+import dev.vitrine.presenter.CodeModel;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
+import dev.vitrine.presenter.LessonModel.Welcome;
+import dev.vitrine.presenter.PuzzleModel;
+import dev.vitrine.presenter.TrialModel;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Catalogue.Entry;
-import dev.vitrine.ui.model.Catalogue.Progress;
-import dev.vitrine.ui.model.CodeModel;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.LessonModel.Welcome;
-import dev.vitrine.ui.model.PuzzleModel;
-import dev.vitrine.ui.model.TrialModel;
 
 import javafx.beans.Observable;
 

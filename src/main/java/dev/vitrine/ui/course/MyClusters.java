@@ -8,12 +8,12 @@ import dev.vitrine.run.saved.ClusterFile;
 import dev.vitrine.run.saved.KeptCluster;
 import dev.vitrine.run.saved.KeptClusters;
 import dev.vitrine.run.saved.StoredCluster;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.UnsavedWork;
-import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.Session;
 

@@ -9,8 +9,8 @@ import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.picture.words.ShownQuestion;
-import dev.vitrine.ui.model.Ending;
-import dev.vitrine.ui.model.Ending.Missed;
+import dev.vitrine.presenter.Ending;
+import dev.vitrine.presenter.Ending.Missed;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,11 +3,11 @@ package dev.vitrine.ui.course;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.Player;
 import dev.vitrine.run.player.replay.PreventionSearch;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
-import dev.vitrine.ui.model.LessonModel;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawnElement;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.ReferenceModel;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.ReferenceModel;
 
 import javafx.scene.input.MouseEvent;
 

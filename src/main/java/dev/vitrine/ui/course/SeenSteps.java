@@ -3,12 +3,12 @@ package dev.vitrine.ui.course;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.Votes;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
+import dev.vitrine.presenter.LessonModel.Prompt;
+import dev.vitrine.presenter.StepPage;
 import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.RunSpan.Mark;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.StepPage;
 import dev.vitrine.ui.run.RunView;
 
 import org.jspecify.annotations.Nullable;

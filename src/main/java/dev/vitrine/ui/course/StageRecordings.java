@@ -12,14 +12,14 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.picture.scene.RecordContents;
+import dev.vitrine.presenter.Catalogue;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.run.RecordedRun;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.glossary.RecordedStages;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Futures;
 
 import org.jspecify.annotations.Nullable;
 

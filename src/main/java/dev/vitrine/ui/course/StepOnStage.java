@@ -12,10 +12,10 @@ import dev.vitrine.picture.scene.StageAnswers;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StepNeeds;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.presenter.ChallengeModel.State;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.run.player.Turn;
-import dev.vitrine.ui.model.ChallengeModel.State;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
 
 import org.jspecify.annotations.Nullable;
 

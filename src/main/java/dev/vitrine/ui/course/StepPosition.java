@@ -4,8 +4,8 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Chapter;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.picture.scene.StepNeeds;
-import dev.vitrine.ui.model.Catalogue.Progress;
-import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.presenter.Catalogue.Progress;
+import dev.vitrine.presenter.LessonModel;
 
 import java.util.ArrayList;
 import java.util.List;

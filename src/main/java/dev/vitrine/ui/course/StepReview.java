@@ -4,12 +4,12 @@ import dev.vitrine.picture.playback.Film;
 import dev.vitrine.picture.playback.PhaseList;
 import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.ReviewModel;
+import dev.vitrine.presenter.StepPage;
 import dev.vitrine.run.RunSpan;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.course.SeenSteps.Seen;
-import dev.vitrine.ui.model.Futures;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.ReviewModel;
-import dev.vitrine.ui.model.StepPage;
 import dev.vitrine.ui.run.RunView;
 
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,10 @@ package dev.vitrine.ui.course;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Catalogue.Entry;
+import dev.vitrine.presenter.Catalogue.Part;
+import dev.vitrine.presenter.Catalogue.Progress;
 import dev.vitrine.ui.common.StudentWork;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.ProgressEvent.Answered;
@@ -12,10 +16,6 @@ import dev.vitrine.ui.course.ProgressEvent.Judged;
 import dev.vitrine.ui.course.ProgressEvent.Solved;
 import dev.vitrine.ui.course.ProgressEvent.StepReached;
 import dev.vitrine.ui.course.ProgressEvent.Tested;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Catalogue.Entry;
-import dev.vitrine.ui.model.Catalogue.Part;
-import dev.vitrine.ui.model.Catalogue.Progress;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package dev.vitrine.ui.course;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.json.LessonFileException;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Catalogue.Entry;
+import dev.vitrine.presenter.Catalogue.Progress;
 import dev.vitrine.ui.common.StudentWork;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Catalogue.Entry;
-import dev.vitrine.ui.model.Catalogue.Progress;
 
 import java.util.List;
 import java.util.stream.IntStream;

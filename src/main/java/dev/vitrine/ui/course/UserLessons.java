@@ -12,6 +12,7 @@ import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.lesson.file.LessonReader;
 import dev.vitrine.lesson.file.LessonWriter;
 import dev.vitrine.lesson.json.JsonFile;
+import dev.vitrine.presenter.Catalogue;
 import dev.vitrine.run.player.replay.LessonFromSession;
 import dev.vitrine.run.player.replay.RecordedSession;
 import dev.vitrine.support.failure.UserFacingException;
@@ -19,7 +20,6 @@ import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.model.Catalogue;
 import dev.vitrine.ui.run.Branch.Script;
 import dev.vitrine.ui.run.TimeTravel;
 

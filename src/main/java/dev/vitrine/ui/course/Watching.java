@@ -6,9 +6,9 @@ import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.watch.Target;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.WatchedRun;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
-import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.panel.AddPopovers;
 
 import javafx.scene.Node;

@@ -1,6 +1,6 @@
 package dev.vitrine.ui.draw;
 
-import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.presenter.LessonModel;
 
 import javafx.scene.Node;
 import javafx.scene.Scene;

@@ -2,6 +2,9 @@ package dev.vitrine.ui.draw;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.DrawingCanvas;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
@@ -14,7 +17,6 @@ import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.WheelSteps;
 import dev.vitrine.ui.theme.LiveText;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Shows a drawing in the window.
@@ -51,8 +54,6 @@ import java.util.function.UnaryOperator;
 /// All changes of one frame are drawn together, in the layout pass. A hidden view draws only when
 /// somebody asks for its [#drawing].
 public final class DrawingView extends Region {
-    /// The duration of a request's animation while the clock runs at full speed.
-    public static final double TRAVEL_MS = 700;
 
     /// Canvas pixels per pixel of the drawing, in each direction.
     private static final double RESOLUTION_MAX = 4;
@@ -93,7 +94,7 @@ public final class DrawingView extends Region {
     private Theme theme = Theme.DARK;
     private Snapshot snapshot = Snapshot.EMPTY;
     private long nowMs;
-    private double travelMs = TRAVEL_MS;
+    private double travelMs = DrawingInput.TRAVEL_MS;
     private long frameMs = DrawingInput.NO_PULSE;
     private double resolution = 1;
     private double scrollY;
@@ -103,6 +104,7 @@ public final class DrawingView extends Region {
     private List<Subject> pointedOut = List.of();
     private UnaryOperator<Drawing> overlay = UnaryOperator.identity();
     private Consumer<Subject> onPick = subject -> {};
+    private Function<DrawnElement, Optional<Runnable>> links = _ -> Optional.empty();
     private @Nullable String focusedElement;
     private @Nullable DrawnElement hovered;
     private @Nullable Point2D grip;
@@ -201,6 +203,12 @@ public final class DrawingView extends Region {
         this.onAction = onAction;
     }
 
+    /// @param links gives what a click on an element does, before the source is asked. Signs can be
+    ///   links too
+    public void setLinks(Function<DrawnElement, Optional<Runnable>> links) {
+        this.links = links;
+    }
+
     /// @param onDrawn is called after each new drawing
     public void setOnDrawn(Runnable onDrawn) {
         this.onDrawn = onDrawn;
@@ -234,8 +242,8 @@ public final class DrawingView extends Region {
         redraw();
     }
 
-    /// Sets the duration of a request's animation, in the engine's time: [#TRAVEL_MS] at full
-    /// speed, divided by the clock's slowdown. Zero or less hides moving requests.
+    /// Sets the duration of a request's animation, in the engine's time: [DrawingInput#TRAVEL_MS]
+    /// at full speed, divided by the clock's slowdown. Zero or less hides moving requests.
     public void setTravelMs(double travelMs) {
         this.travelMs = travelMs;
         redraw();
@@ -380,7 +388,21 @@ public final class DrawingView extends Region {
     // ---- the mouse -----------------------------------------------------------------------------
 
     private @Nullable DrawnElement at(double x, double y) {
-        return drawing().at(x, y + scrollY);
+        DrawnElement plain = drawing().at(x, y + scrollY);
+        if (plain != null && plain.role() == DrawnElement.Role.BUTTON) {
+            return plain;
+        }
+        return drawing().elements().reversed().stream()
+                .filter(each ->
+                        each.role() == DrawnElement.Role.SIGN
+                                && each.bounds().contains(x, y + scrollY)
+                                && isLink(each))
+                .findFirst()
+                .orElse(plain);
+    }
+
+    private boolean isLink(DrawnElement element) {
+        return links.apply(element).isPresent();
     }
 
     private void hover(MouseEvent event) {
@@ -398,7 +420,10 @@ public final class DrawingView extends Region {
         if (source.hovered(element)) {
             redraw();
         }
-        setCursor(element != null && source.isButton(element) ? Cursor.HAND : Cursor.DEFAULT);
+        setCursor(
+                element != null && (source.isButton(element) || isLink(element))
+                        ? Cursor.HAND
+                        : Cursor.DEFAULT);
         if (element == null || element.tip().isEmpty()) {
             Tooltip.uninstall(this, tooltip);
         } else {
@@ -435,12 +460,13 @@ public final class DrawingView extends Region {
 
     private void scroll(ScrollEvent event) {
         Gesture.Kind kind = event.isShortcutDown() ? Gesture.Kind.ZOOM : Gesture.Kind.SCROLL;
-        if (!move(kind, event.getX(), event.getY(), event.getDeltaX(), event.getDeltaY())
-                && drawing().height() > getHeight()) {
+        if (move(kind, event.getX(), event.getY(), event.getDeltaX(), event.getDeltaY())) {
+            event.consume();
+        } else if (drawing().height() > getHeight()) {
             scrollY -= event.getDeltaY();
             redraw();
+            event.consume();
         }
-        event.consume();
     }
 
     /// A pinch has many tiny events. They add up to the same steps as the keys plus and minus.
@@ -467,17 +493,13 @@ public final class DrawingView extends Region {
             tooltip.show(this, event.getScreenX(), event.getScreenY() + TIP_BELOW);
             return;
         }
-        boolean isPlace =
-                element == null || (element.subject() == null && !source.isButton(element));
-        if (isPlace && source.pressed(event.getX(), event.getY() + scrollY)) {
-            redraw();
-        } else {
-            press(element);
-        }
+        press(element);
     }
 
     private void press(@Nullable DrawnElement element) {
-        if (element != null && source.pressed(element)) {
+        if (element != null && isLink(element)) {
+            links.apply(element).ifPresent(Runnable::run);
+        } else if (element != null && source.pressed(element)) {
             redraw();
         } else if (element == null) {
             selection.set(null);

@@ -24,7 +24,7 @@ public final class MenuClicks {
         scene.addEventFilter(MouseEvent.MOUSE_CLICKED, clicks::clicked);
     }
 
-    static boolean asksForMenu(MouseEvent event) {
+    public static boolean asksForMenu(MouseEvent event) {
         return event.getButton() == MouseButton.SECONDARY
                 || (event.isControlDown() && OperatingSystem.isMac());
     }

@@ -2,11 +2,11 @@ package dev.vitrine.ui.edit;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.export.slide.PlayedSteps;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.LessonOutcome;
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.support.failure.Failures;
-import dev.vitrine.ui.slide.PlayedSteps;
 
 import javafx.application.Platform;
 

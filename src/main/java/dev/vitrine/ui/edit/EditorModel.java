@@ -2,11 +2,11 @@ package dev.vitrine.ui.edit;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.export.slide.PlayedSteps;
 import dev.vitrine.lesson.edit.EditedFile;
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.lesson.json.LessonFileException;
 import dev.vitrine.support.failure.UserFacingException;
-import dev.vitrine.ui.slide.PlayedSteps;
 
 import javafx.animation.PauseTransition;
 import javafx.util.Duration;

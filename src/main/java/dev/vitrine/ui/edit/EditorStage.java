@@ -2,10 +2,14 @@ package dev.vitrine.ui.edit;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.export.slide.PlayedSteps;
+import dev.vitrine.export.slide.StepPicture;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.edit.EditedText;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.shapes.Drawing;
@@ -13,11 +17,7 @@ import dev.vitrine.picture.shapes.DrawingBuilder;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.slide.PlayedSteps;
-import dev.vitrine.ui.slide.StepPicture;
 import dev.vitrine.ui.theme.Fxml;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.fxml.FXML;
 import javafx.geometry.Side;

@@ -5,10 +5,10 @@ import static dev.vitrine.support.text.Texts.say;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 
+import dev.vitrine.export.slide.PlayedSteps;
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.lesson.edit.ProposedQuestions;
 import dev.vitrine.lesson.file.LessonSchema;
-import dev.vitrine.ui.slide.PlayedSteps;
 
 import javafx.scene.Node;
 import javafx.scene.control.Button;

@@ -4,9 +4,12 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.Main;
 import dev.vitrine.cluster.tools.OwnJava;
+import dev.vitrine.export.slide.Slide;
+import dev.vitrine.export.slide.SlideFormat;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.edit.LessonDocument;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.support.failure.UserFacingException;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.support.text.Texts;
@@ -14,9 +17,6 @@ import dev.vitrine.ui.command.Choice;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.slide.Slide;
-import dev.vitrine.ui.slide.SlideFormat;
 
 import javafx.stage.FileChooser.ExtensionFilter;
 

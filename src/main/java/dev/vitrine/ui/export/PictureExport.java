@@ -4,11 +4,11 @@ import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.cluster.live.files.FileErrors;
+import dev.vitrine.paint.Picture;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.common.Appearance;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.draw.Picture;
 
 import javafx.scene.Scene;
 import javafx.scene.SnapshotParameters;

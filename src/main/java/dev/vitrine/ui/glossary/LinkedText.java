@@ -3,7 +3,7 @@ package dev.vitrine.ui.glossary;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.Glossary.Mention;
-import dev.vitrine.ui.model.ReferenceModel;
+import dev.vitrine.presenter.ReferenceModel;
 import dev.vitrine.ui.panel.CopyMenu;
 import dev.vitrine.ui.panel.PanelParts;
 

@@ -2,7 +2,7 @@ package dev.vitrine.ui.glossary;
 
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.picture.shapes.Colour;
-import dev.vitrine.ui.model.ReferenceModel;
+import dev.vitrine.presenter.ReferenceModel;
 
 import javafx.beans.InvalidationListener;
 import javafx.beans.WeakInvalidationListener;

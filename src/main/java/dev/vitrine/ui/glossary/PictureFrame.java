@@ -2,6 +2,8 @@ package dev.vitrine.ui.glossary;
 
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.shapes.Box;
@@ -9,8 +11,6 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import java.util.List;
 import java.util.stream.Stream;

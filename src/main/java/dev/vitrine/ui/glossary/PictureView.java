@@ -1,12 +1,12 @@
 package dev.vitrine.ui.glossary;
 
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.geometry.Orientation;
 import javafx.scene.layout.Region;

@@ -8,6 +8,7 @@ import dev.vitrine.model.projection.snapshot.Cause;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Colour;
+import dev.vitrine.presenter.Marks;
 
 import org.jspecify.annotations.Nullable;
 

@@ -3,14 +3,14 @@ package dev.vitrine.ui.lecture;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.picture.words.Votes;
+import dev.vitrine.presenter.AutoModel;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.command.KeyTable;
 import dev.vitrine.ui.command.Keys;
 import dev.vitrine.ui.draw.AutoInputs;
-import dev.vitrine.ui.model.AutoModel;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.collections.FXCollections;

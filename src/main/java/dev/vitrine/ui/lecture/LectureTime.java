@@ -1,6 +1,6 @@
 package dev.vitrine.ui.lecture;
 
-import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.presenter.LessonModel;
 
 import org.jspecify.annotations.Nullable;
 

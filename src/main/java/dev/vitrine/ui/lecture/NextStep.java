@@ -6,9 +6,9 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.Question;
 import dev.vitrine.lesson.expression.TextWithValues;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.TitlePages;
-import dev.vitrine.ui.model.TitlePages.Page;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.TitlePages;
+import dev.vitrine.presenter.TitlePages.Page;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,11 +2,11 @@ package dev.vitrine.ui.lecture;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.paint.Theme;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.command.KeyTable;
 import dev.vitrine.ui.draw.MenuClicks;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.theme.Fxml;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;

@@ -5,8 +5,8 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
-import dev.vitrine.ui.model.Ending;
-import dev.vitrine.ui.model.LessonModel;
+import dev.vitrine.presenter.Ending;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.geometry.Pos;

@@ -2,9 +2,9 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.support.text.Texts.english;
 
+import dev.vitrine.presenter.AutoModel.State;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.draw.AutoInputs;
-import dev.vitrine.ui.model.AutoModel.State;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.theme.LiveText;
 
 import javafx.css.PseudoClass;

@@ -3,8 +3,8 @@ package dev.vitrine.ui.lesson;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.picture.words.ShownQuestion;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Check;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Check;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.Styles;
 

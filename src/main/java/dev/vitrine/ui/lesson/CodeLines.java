@@ -4,7 +4,7 @@ import dev.vitrine.lesson.CodeExample;
 import dev.vitrine.lesson.CodeExample.Line;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.picture.shapes.Colour;
-import dev.vitrine.ui.model.ReferenceModel;
+import dev.vitrine.presenter.ReferenceModel;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.css.PseudoClass;

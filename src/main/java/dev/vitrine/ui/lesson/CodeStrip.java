@@ -3,10 +3,10 @@ package dev.vitrine.ui.lesson;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.CodeExample;
+import dev.vitrine.presenter.CodeModel;
+import dev.vitrine.presenter.CodeText;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.command.Command;
-import dev.vitrine.ui.model.CodeModel;
-import dev.vitrine.ui.model.CodeText;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.geometry.Pos;

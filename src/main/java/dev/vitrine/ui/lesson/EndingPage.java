@@ -4,13 +4,13 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Diagnosis;
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.Ending;
+import dev.vitrine.presenter.Ending.Missed;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.glossary.GlossaryPanel;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.Ending;
-import dev.vitrine.ui.model.Ending.Missed;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.beans.Observable;

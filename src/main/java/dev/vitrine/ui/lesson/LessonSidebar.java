@@ -5,9 +5,9 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.ui.glossary.GlossaryPanel;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PanelStyles;
 import dev.vitrine.ui.theme.PanelIcon;

@@ -4,13 +4,13 @@ import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Challenge;
+import dev.vitrine.presenter.AutoModel;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.command.LanguageButton;
 import dev.vitrine.ui.command.Tools;
 import dev.vitrine.ui.draw.AutoInputs;
-import dev.vitrine.ui.model.AutoModel;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.ResponsiveRow;
 import dev.vitrine.ui.theme.LiveText;

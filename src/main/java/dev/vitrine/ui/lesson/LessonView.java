@@ -7,23 +7,23 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.playback.PhaseList;
 import dev.vitrine.picture.playback.Sentence;
 import dev.vitrine.picture.shapes.Colour;
+import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.presenter.Catalogue.Entry;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.glossary.GlossaryPanel;
-import dev.vitrine.ui.model.Catalogue.Entry;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
 import dev.vitrine.ui.panel.OfferSource;
 import dev.vitrine.ui.panel.PhaseRow;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.view.View;
 
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
@@ -144,6 +144,9 @@ public final class LessonView extends BorderPane {
 
         /// Shows the causes of the episode or the news that is shown.
         void explainCause();
+
+        /// Opens the messages of the episode that is shown.
+        void showMessages();
 
         /// Starts the diagnosis again, in the case with this number.
         void chooseCase(int number);
@@ -442,12 +445,11 @@ public final class LessonView extends BorderPane {
     /// @param source null for no second picture
     /// @param isAlone whether the picture replaces the stage, except during the student's turn;
     ///   otherwise it is below the stage
-    public void showPicture(@Nullable View source, boolean isAlone) {
+    public void showPicture(@Nullable DrawingSource source, boolean isAlone) {
         hasPicture = source != null;
         this.isAlone = isAlone;
         if (source != null) {
             picture.setSource(source);
-            source.onChange(picture::redraw);
         }
         arrangePictures();
     }
@@ -457,16 +459,6 @@ public final class LessonView extends BorderPane {
         inPlaceOfStage.setCenter(other);
         inPlaceOfStage.setVisible(other != null);
         pictures.setVisible(other == null);
-    }
-
-    /// Selects the subject that the second picture shows, as soon as the cluster has it. With null,
-    /// the picture chooses a subject itself.
-    public void selectInPicture(@Nullable Subject thing) {
-        picture.selectionProperty().set(thing);
-    }
-
-    public @Nullable Subject selectedInPicture() {
-        return picture.selectionProperty().get();
     }
 
     /// Shows the stage, the second picture, or both. A low window has space for only one. The

@@ -2,8 +2,8 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.presenter.Ending.Missed;
 import dev.vitrine.ui.draw.DoubleClicks;
-import dev.vitrine.ui.model.Ending.Missed;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.geometry.Pos;

@@ -2,9 +2,9 @@ package dev.vitrine.ui.lesson;
 
 import dev.vitrine.cluster.tools.OutputValue;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.ValueMarks;
 import dev.vitrine.ui.console.StageLight;
-import dev.vitrine.ui.console.ValueMarks;
-import dev.vitrine.ui.model.LessonModel;
 
 import javafx.beans.Observable;
 

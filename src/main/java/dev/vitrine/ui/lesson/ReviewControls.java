@@ -2,11 +2,11 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
+import dev.vitrine.presenter.ReviewModel;
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.draw.SafeControls;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.ReviewModel;
 
 import javafx.beans.Observable;
 import javafx.scene.Node;

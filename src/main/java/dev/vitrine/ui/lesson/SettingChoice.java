@@ -1,8 +1,8 @@
 package dev.vitrine.ui.lesson;
 
 import dev.vitrine.lesson.ChangeableSetting;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.SettingText;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.SettingText;
 
 import javafx.beans.InvalidationListener;
 import javafx.beans.WeakInvalidationListener;

@@ -6,10 +6,10 @@ import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.ShownNames;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.ChallengeModel.State;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.SettingText;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.ChallengeModel.State;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.SettingText;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.Styles;
 

@@ -2,10 +2,10 @@ package dev.vitrine.ui.lesson;
 
 import dev.vitrine.lesson.file.Glossary;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Phase;
+import dev.vitrine.presenter.TrialModel;
 import dev.vitrine.run.player.Turn;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Phase;
-import dev.vitrine.ui.model.TrialModel;
 
 import org.jspecify.annotations.Nullable;
 

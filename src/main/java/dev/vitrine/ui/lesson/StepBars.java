@@ -2,8 +2,8 @@ package dev.vitrine.ui.lesson;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Chapter;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Chapter;
 
 import javafx.beans.Observable;
 import javafx.geometry.Insets;

@@ -2,8 +2,8 @@ package dev.vitrine.ui.lesson;
 
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.picture.playback.Sentence;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.glossary.GlossaryPanel;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.CopyMenu;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PhaseRow;

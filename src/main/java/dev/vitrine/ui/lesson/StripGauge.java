@@ -1,9 +1,9 @@
 package dev.vitrine.ui.lesson;
 
+import dev.vitrine.paint.Theme;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.glossary.GlossaryPanel;
-import dev.vitrine.ui.model.LessonModel;
 import dev.vitrine.ui.panel.PanelStyles;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Scene;

@@ -3,9 +3,9 @@ package dev.vitrine.ui.lesson;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.lesson.Lesson;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.TitlePages;
-import dev.vitrine.ui.model.TitlePages.Page;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.TitlePages;
+import dev.vitrine.presenter.TitlePages.Page;
 import dev.vitrine.ui.panel.PanelParts;
 
 import javafx.beans.Observable;

@@ -6,10 +6,10 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.lesson.Control;
 import dev.vitrine.lesson.GlossaryTerm;
 import dev.vitrine.picture.playback.Sentence;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.TrialModel.Offer;
 import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.glossary.GlossaryPanel;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.TrialModel.Offer;
 import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.LiveText;
 

@@ -153,7 +153,7 @@ record ClientMetadataInspector(Snapshot snapshot, long nowMs) {
             tables.add(
                     Table.of(
                             say("leaders it knows"),
-                            List.of(say("partition"), "#" + say("known"), "#" + say("current"), ""),
+                            List.of(say("partition"), "@" + say("known"), "@" + say("current"), ""),
                             leaders));
         }
         ClientView view = snapshot.client(client);

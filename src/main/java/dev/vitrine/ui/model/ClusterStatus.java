@@ -15,6 +15,7 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.model.projection.wait.Majority;
 import dev.vitrine.picture.ClusterCounts;
 import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.presenter.IncidentText;
 import dev.vitrine.run.ClusterSetup;
 
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.vitrine.ui.model;
 
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.words.Detail;
 
 import org.jspecify.annotations.Nullable;
@@ -50,30 +49,54 @@ public record Inspection(
     }
 
     /// The maximum number of rows in a table. Further rows are only counted.
-    public static final int ROWS_MAX = 24;
+    public static final int ROWS_MAX = 2_000;
 
-    /// A table in the inspector.
+    /// A table of texts.
     ///
-    /// @param columns the column names; a leading `#` marks a column of numbers, which is aligned
-    ///   to the right
+    /// @param columns the names of the columns, each after the sign of its [Column.Kind]
     /// @param rows one cell per column, at most [#ROWS_MAX] rows
     /// @param more the number of hidden rows
-    /// @param subjects for each row, the subject that a click on its first cell selects; empty if
-    ///   the rows cannot be clicked
+    /// @param tips explain the first rows; may be empty
     public record Table(
             String heading,
             List<String> columns,
             List<List<String>> rows,
             int more,
-            List<Subject> subjects) {
+            List<String> tips) {
         public static Table of(String heading, List<String> columns, List<List<String>> rows) {
             int shown = Math.min(rows.size(), ROWS_MAX);
             return new Table(
                     heading, columns, rows.subList(0, shown), rows.size() - shown, List.of());
         }
 
-        Table about(List<? extends Subject> all) {
-            return new Table(heading, columns, rows, more, List.copyOf(all));
+        Table withTips(List<String> all) {
+            return new Table(heading, columns, rows, more, all);
+        }
+    }
+
+    public record Column(String name, Kind kind) {
+        public enum Kind {
+            /// Its sign is `#`.
+            NUMBER,
+            /// An offset in the partition that the row's first cell names. Its sign is `>`.
+            OFFSET,
+            /// The ids of brokers. Its sign is `@`.
+            BROKERS,
+            /// It has no sign.
+            TEXT;
+
+            public boolean isNumber() {
+                return this == NUMBER || this == OFFSET;
+            }
+        }
+
+        public static Column of(String declared) {
+            return switch (declared.isEmpty() ? ' ' : declared.charAt(0)) {
+                case '#' -> new Column(declared.substring(1), Kind.NUMBER);
+                case '>' -> new Column(declared.substring(1), Kind.OFFSET);
+                case '@' -> new Column(declared.substring(1), Kind.BROKERS);
+                default -> new Column(declared, Kind.TEXT);
+            };
         }
     }
 }

@@ -85,8 +85,7 @@ record Inspector(
                                         : List.of());
     }
 
-    /// Describes the partition of a request, or else its sender. The request itself has its own
-    /// view.
+    /// Describes the partition of a request, or else its sender. *Messages* has the request itself.
     private @Nullable Inspection message(long seq) {
         Message message = snapshot.message(seq);
         if (message == null) {
@@ -134,8 +133,8 @@ record Inspector(
                                 say("partitions"),
                                 List.of(
                                         say("partition"),
-                                        say("leader"),
-                                        say("in-sync"),
+                                        "@" + say("leader"),
+                                        "@" + say("in-sync"),
                                         "#" + say("HW")),
                                 rows)));
     }
@@ -189,7 +188,7 @@ record Inspector(
                                 say("committed offsets"),
                                 List.of(
                                         say("partition"),
-                                        "#" + say("committed"),
+                                        ">" + say("committed"),
                                         "#" + say("end"),
                                         "#" + say("lag")),
                                 lags)));
@@ -334,7 +333,7 @@ record Inspector(
                                 Table.of(
                                         say("connections"),
                                         List.of(
-                                                say("broker"),
+                                                "@" + say("broker"),
                                                 "#" + say("open"),
                                                 "#req/s",
                                                 say("last request")),
@@ -424,20 +423,17 @@ record Inspector(
                                         topic.configs()
                                                 .getOrDefault(PartitionInspector.MIN_IN_SYNC, "–")))
                         .toList();
-        List<Subject.OfTopic> subjects =
-                topics.stream().map(topic -> new Subject.OfTopic(topic.name())).toList();
         List<Table> tables =
                 rows.isEmpty()
                         ? List.of()
                         : List.of(
                                 Table.of(
-                                                say("topics"),
-                                                List.of(
-                                                        say("topic"),
-                                                        "#" + say("partitions"),
-                                                        "#" + say("min in-sync")),
-                                                rows)
-                                        .about(subjects));
+                                        say("topics"),
+                                        List.of(
+                                                say("topic"),
+                                                "#" + say("partitions"),
+                                                "#" + say("min in-sync")),
+                                        rows));
         return new Inspection(say("cluster"), say("The cluster"), details, null, tables);
     }
 

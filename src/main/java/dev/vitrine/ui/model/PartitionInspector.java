@@ -28,17 +28,20 @@ record PartitionInspector(Snapshot snapshot) {
             return null;
         }
         List<Detail> details = new ArrayList<>();
-        details.add(leader(view));
-        details.add(inSync(view));
+        details.add(leader(view).ofBrokers());
+        details.add(inSync(view).ofBrokers());
         if (!view.elr().isEmpty()) {
             details.add(
                     Detail.of(
-                            say("Eligible"),
-                            Inspector.joined(view.elr()),
-                            say("not in sync, but may lead")));
+                                    say("Eligible"),
+                                    Inspector.joined(view.elr()),
+                                    say("not in sync, but may lead"))
+                            .ofBrokers());
         }
         if (view.preferredLeader() != view.leader()) {
-            details.add(Detail.of(say("Preferred"), Integer.toString(view.preferredLeader())));
+            details.add(
+                    Detail.of(say("Preferred"), Integer.toString(view.preferredLeader()))
+                            .ofBrokers());
         }
         details.add(
                 Detail.of(

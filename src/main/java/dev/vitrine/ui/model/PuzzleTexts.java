@@ -6,6 +6,8 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Puzzle;
 import dev.vitrine.lesson.PuzzleLessons;
 import dev.vitrine.model.projection.finding.Trouble;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.PuzzleModel;
 import dev.vitrine.run.player.replay.PuzzleAttempt;
 
 import org.jspecify.annotations.Nullable;

@@ -52,7 +52,7 @@ record ShareInspector(GroupView group) {
     private Table offsets() {
         return Table.of(
                 say("start offsets"),
-                List.of(say("partition"), "#" + say("start"), "#" + say("end"), "#" + say("lag")),
+                List.of(say("partition"), ">" + say("start"), "#" + say("end"), "#" + say("lag")),
                 Inspector.lagRows(group));
     }
 

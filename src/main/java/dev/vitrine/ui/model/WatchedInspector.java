@@ -6,7 +6,6 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
-import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.words.Detail;
 import dev.vitrine.picture.words.NodeStateText;
@@ -34,19 +33,14 @@ record WatchedInspector(Snapshot snapshot, long nowMs) {
                 null,
                 List.of(
                         Table.of(
-                                        say("topics"),
-                                        List.of(say("topic"), "#" + say("partitions")),
-                                        snapshot.topics().stream()
-                                                .map(each ->
-                                                        List.of(
-                                                                each.name(),
-                                                                Integer.toString(
-                                                                        each.partitions().size())))
-                                                .toList())
-                                .about(
-                                        snapshot.topics().stream()
-                                                .map(each -> new Subject.OfTopic(each.name()))
-                                                .toList())));
+                                say("topics"),
+                                List.of(say("topic"), "#" + say("partitions")),
+                                snapshot.topics().stream()
+                                        .map(each ->
+                                                List.of(
+                                                        each.name(),
+                                                        Integer.toString(each.partitions().size())))
+                                        .toList())));
     }
 
     private String age(long atMs) {

@@ -36,7 +36,6 @@ public final class WindowModel {
             new SimpleObjectProperty<>(this, "marks", RecordHighlight.NONE);
     private final ObjectProperty<List<Fault>> faults =
             new SimpleObjectProperty<>(this, "faults", List.of());
-    private final ActivityLines story = new ActivityLines();
     private Snapshot snapshot = Snapshot.EMPTY;
     private Snapshot moment = Snapshot.EMPTY;
 
@@ -53,6 +52,7 @@ public final class WindowModel {
     private boolean isOutdated;
 
     private boolean isShown = true;
+    private boolean isInspected = true;
 
     public WindowModel() {
         inspection = new ReadOnlyObjectWrapper<>(this, "inspection", inspect());
@@ -109,18 +109,26 @@ public final class WindowModel {
         moment = drawn;
         if (isShown) {
             headline.set(ClusterStatus.of(drawn));
-            story.show(drawn);
         }
         isOutdated = true;
-        if (isShown && isNew) {
+        if (isInspected && isNew) {
             inspectNow();
         }
         inspectWhenDue();
     }
 
-    /// @param isShown whether the headline, the events and the inspector follow the snapshots
+    /// @param isShown whether the headline follows the snapshots
     public void setShown(boolean isShown) {
         this.isShown = isShown;
+    }
+
+    /// @param follows whether the inspection follows the snapshots
+    public void setInspected(boolean follows) {
+        boolean begins = follows && !isInspected;
+        isInspected = follows;
+        if (begins) {
+            inspectNow();
+        }
     }
 
     /// Called at each frame of the animation. Updates the inspector if that is due.
@@ -138,7 +146,7 @@ public final class WindowModel {
     }
 
     private void inspectWhenDue() {
-        if (isShown && isOutdated && frameMs - inspectedAtMs >= INSPECT_MS) {
+        if (isInspected && isOutdated && frameMs - inspectedAtMs >= INSPECT_MS) {
             inspectNow();
         }
     }
@@ -209,10 +217,6 @@ public final class WindowModel {
                         && traffic.frame(frame) != null
                 ? traffic.frame(frame)
                 : traffic.oldestHeld();
-    }
-
-    public ActivityLines activity() {
-        return story;
     }
 
     /// The node that keys act on: the selected broker, or the broker of the selected replica; -1

@@ -3,8 +3,8 @@ package dev.vitrine.ui.panel;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.presenter.BuildInfo;
 import dev.vitrine.support.text.Message;
-import dev.vitrine.ui.model.BuildInfo;
 import dev.vitrine.ui.model.Limits;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;

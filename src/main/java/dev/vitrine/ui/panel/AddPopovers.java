@@ -8,8 +8,8 @@ import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.SideBySide;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.offer.Offer;
 
 import javafx.scene.Node;

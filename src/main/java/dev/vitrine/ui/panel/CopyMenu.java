@@ -42,7 +42,7 @@ public final class CopyMenu {
     }
 
     /// The text under the pointer; empty for none, and for the text of a button.
-    private static String textAt(ContextMenuEvent event) {
+    public static String textAt(ContextMenuEvent event) {
         List<Node> path =
                 Stream.iterate((Node) event.getTarget(), Objects::nonNull, Node::getParent)
                         .toList();
@@ -69,7 +69,8 @@ public final class CopyMenu {
         };
     }
 
-    private static void show(Node node, ContextMenuEvent event, String text, String all) {
+    /// @param all the text for a second item, *Copy all*; empty for none
+    public static void show(Node node, ContextMenuEvent event, String text, String all) {
         ContextMenu menu = new ContextMenu();
         if (!text.isBlank()) {
             menu.getItems().add(item("copy-text", say("Copy"), text));
@@ -91,7 +92,7 @@ public final class CopyMenu {
         return item;
     }
 
-    private static void copy(String text) {
+    public static void copy(String text) {
         Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, text));
     }
 }

@@ -2,11 +2,11 @@ package dev.vitrine.ui.panel;
 
 import static dev.vitrine.support.text.Texts.say;
 
+import dev.vitrine.export.film.FilmKind;
+import dev.vitrine.export.film.FilmPlan;
+import dev.vitrine.export.film.RunPart;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.ui.draw.SafeControls;
-import dev.vitrine.ui.film.FilmKind;
-import dev.vitrine.ui.film.FilmPlan;
-import dev.vitrine.ui.film.RunPart;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.Styles;
 

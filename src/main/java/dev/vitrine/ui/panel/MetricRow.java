@@ -2,9 +2,9 @@ package dev.vitrine.ui.panel;
 
 import dev.vitrine.model.projection.snapshot.Metrics;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.paint.Theme;
+import dev.vitrine.picture.details.charts.MetricStrip;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.view.charts.MetricStrip;
 
 import javafx.scene.layout.StackPane;
 

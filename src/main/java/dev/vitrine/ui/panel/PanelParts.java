@@ -109,7 +109,7 @@ public final class PanelParts {
         }
     }
 
-    static Region gap() {
+    public static Region gap() {
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
         return gap;

@@ -49,6 +49,7 @@ public final class PhaseRow extends HBox {
     private final Button next = control();
     private final Button skip = control();
     private final Button cause = control();
+    private final Button messages = control();
 
     /// Grows below the current phase, until the playback goes on.
     private final Region elapsed = new Region();
@@ -60,7 +61,8 @@ public final class PhaseRow extends HBox {
 
     /// @param id the id of the row. The id of each phase's button adds the phase's number
     /// @param why explains the episode
-    public PhaseRow(String id, Playback playback, Runnable why) {
+    /// @param showMessages opens the messages of the episode
+    public PhaseRow(String id, Playback playback, Runnable why, Runnable showMessages) {
         super(4);
         setId(id);
         getStyleClass().add("v-phases");
@@ -93,7 +95,11 @@ public final class PhaseRow extends HBox {
         parts.addAll(phases);
         elapsed.setManaged(false);
         elapsed.getStyleClass().add("v-phase-elapsed");
-        parts.addAll(List.of(elapsed, missing, gap, slow, pause, next, skip, cause));
+        parts.addAll(List.of(elapsed, missing, gap, slow, pause, next, skip, messages, cause));
+        messages.setId(id + "-messages");
+        LiveText.setText(messages, english("Messages"));
+        LiveText.setTip(messages, english("Show who has sent what"));
+        messages.setOnAction(_ -> showMessages.run());
         cause.setId(id + "-why");
         LiveText.setText(cause, english("Why?"));
         cause.setOnAction(_ -> why.run());

@@ -6,7 +6,7 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.cluster.workload.Administrator.Owner;
 import dev.vitrine.cluster.workload.Administrator.Setting;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.ui.model.Futures;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.model.NumberInput;
 import dev.vitrine.ui.model.SettingRows;
 import dev.vitrine.ui.theme.Fxml;
@@ -34,12 +34,12 @@ import java.util.concurrent.CompletableFuture;
 /// The settings of the selected item, to read and to change. Enter changes a value. If the cluster
 /// rejects it, the error is shown and the old value returns.
 @SuppressWarnings("NullAway.Init")
-final class SettingsPart extends VBox {
+public final class SettingsPart extends VBox {
     private static final double VALUE_WIDTH = 96;
 
     /// Reads and changes settings. Results complete on the JavaFX thread; the message of a failure
     /// is a sentence.
-    interface Actions {
+    public interface Actions {
         CompletableFuture<List<Setting>> settings(Owner owner);
 
         /// @param value null for the default
@@ -90,7 +90,7 @@ final class SettingsPart extends VBox {
         }
     }
 
-    SettingsPart(Actions actions) {
+    public SettingsPart(Actions actions) {
         this.actions = actions;
         Fxml.load("settings.fxml", this);
         filter.textProperty().subscribe(this::fill);
@@ -99,7 +99,7 @@ final class SettingsPart extends VBox {
     }
 
     /// The owner of a subject's settings; null for none.
-    static @Nullable Owner ownerOf(@Nullable Subject subject) {
+    public static @Nullable Owner ownerOf(@Nullable Subject subject) {
         return switch (subject) {
             case Subject.OfNode(int node) -> new Owner.Broker(node);
             case Subject.OfTopic(String topic) -> new Owner.Topic(topic);
@@ -114,7 +114,7 @@ final class SettingsPart extends VBox {
     }
 
     /// Shows an owner's settings, and reads them when the owner changes.
-    void show(@Nullable Owner next) {
+    public void show(@Nullable Owner next) {
         if (!Objects.equals(next, owner)) {
             owner = next;
             settings = List.of();

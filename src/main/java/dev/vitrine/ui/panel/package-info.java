@@ -3,10 +3,9 @@
 ///
 /// Where to start reading:
 ///
-/// 1. [InspectorPanel] shows the selected item, with [ActionButtons], [SettingsPart] and
-///    [RecordsPart].
+/// 1. [NewsBar] has the sentence below the stage, and the [PhaseRow].
 /// 2. [TimeBar] controls time and the shown moment, with [RunSlider].
-/// 3. [Drawer] has the tabs below the stage; its first one is the [ActivityPanel].
+/// 3. [Drawer] has the charts and the console below the stage.
 /// 4. [AddPopovers] and [FaultForms] open forms, which are an [AddForm] in a [Popover].
 /// 5. A sheet is a page over the window, such as [KeysSheet] and [AboutSheet].
 /// 6. [PanelParts] and [PanelStyles] are shared by all of them.

@@ -4,6 +4,7 @@ import static dev.vitrine.support.text.Texts.english;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.details.logs.RecordFateText;
 import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.run.RecordLookup;
 import dev.vitrine.run.RecordPlace;
@@ -12,7 +13,6 @@ import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.theme.Fxml;
 import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Styles;
-import dev.vitrine.ui.view.logs.RecordFateText;
 
 import javafx.fxml.FXML;
 import javafx.scene.control.Label;

@@ -6,22 +6,19 @@ import dev.vitrine.cluster.live.RequestResponse;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
+import dev.vitrine.picture.details.logs.LogPort;
+import dev.vitrine.picture.details.logs.RecordFateText;
 import dev.vitrine.run.RecordLookup;
 import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordQuery;
 import dev.vitrine.run.RunData;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.common.Commands;
-import dev.vitrine.ui.model.Futures;
-import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.theme.Fxml;
-import dev.vitrine.ui.theme.LiveText;
-import dev.vitrine.ui.view.logs.LogPort;
-import dev.vitrine.ui.view.logs.RecordFateText;
 
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
-import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
 import org.jspecify.annotations.Nullable;
@@ -33,18 +30,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Shows one record of the shown run, or the search. Reading happens in the background. All methods
-/// are for the JavaFX thread.
+/// Shows one record of the shown run. Reading happens in the background. All methods are for the
+/// JavaFX thread.
 @SuppressWarnings("NullAway.Init")
 public final class RecordPanel extends VBox {
     private static final int KIB = 1_024;
 
     /// Callbacks from the panel to the window.
     public interface Listener {
-        /// Called when the panel begins to show a record.
-        void onRecord(RecordPlace place);
 
-        void onShowInLogs(RecordPlace place);
+        void onShowInLogs();
 
         void onFollow(RecordPlace place);
 
@@ -53,22 +48,16 @@ public final class RecordPanel extends VBox {
         void onClose();
     }
 
-    @FXML private Label heading;
-    @FXML private Button toSearch;
     @FXML private Button toLogs;
     @FXML private Button follow;
     @FXML private Button close;
 
     private final RunView run;
     private final Commands commands;
-    private final Listener listener;
     private final RecordPage record;
-    private final SearchPage search;
 
-    /// Null while the search is shown.
+    /// Null while no record is shown.
     private @Nullable RecordPlace place;
-
-    private boolean isHit;
 
     /// Counts the requests, so that a late answer is ignored.
     private long asked;
@@ -79,32 +68,29 @@ public final class RecordPanel extends VBox {
     public RecordPanel(RunView run, LogPort logs, Commands commands, Listener listener) {
         this.run = run;
         this.commands = commands;
-        this.listener = listener;
+
         ZoneId zone = ZoneId.systemDefault();
         record = new RecordPage(new RecordFateText(logs, zone), zone, listener::onCopied);
-        search = new SearchPage(run, commands, (hit, query) -> show(hit, query, true));
-        Fxml.load("record-panel.fxml", this, Map.of("record", record, "search", search));
+
+        Fxml.load("record-panel.fxml", this, Map.of("record", record));
         close.setOnAction(event -> listener.onClose());
-        toLogs.setOnAction(event -> Optional.ofNullable(place).ifPresent(listener::onShowInLogs));
+        toLogs.setOnAction(event -> listener.onShowInLogs());
         follow.setOnAction(_ -> Optional.ofNullable(place).ifPresent(listener::onFollow));
-        toSearch.setOnAction(event -> leaveRecord());
-        LiveText.onChange(this, this::showPage);
     }
 
-    public void show(RecordPlace wanted) {
-        show(wanted, new RecordQuery(""), false);
-    }
-
-    private void show(RecordPlace wanted, RecordQuery query, boolean wasFound) {
+    /// @param query its match in the record is selected
+    public void show(RecordPlace wanted, RecordQuery query) {
         place = wanted;
-        isHit = wasFound;
+        follow.setDisable(run.model().snapshot().isWatched());
         record.showNone(wanted, say("Reading …"));
-        showPage();
         read(wanted, query);
-        listener.onRecord(wanted);
-        if (wasFound) {
-            toSearch.requestFocus();
-        }
+    }
+
+    /// Shows a sentence in place of a record that no log has.
+    public void showNone(RecordPlace wanted, String sentence) {
+        stop();
+        follow.setDisable(true);
+        record.showNone(wanted, sentence);
     }
 
     private void read(RecordPlace wanted, RecordQuery query) {
@@ -167,38 +153,6 @@ public final class RecordPanel extends VBox {
                 RequestResponse.FRAME_BYTES_MAX / KIB);
     }
 
-    public void search(String topic) {
-        showSearch();
-        search.open(topic);
-    }
-
-    private void leaveRecord() {
-        RecordPlace left = place;
-        if (isHit) {
-            showSearch();
-            search.resume();
-        } else if (left != null) {
-            search(left.id().topic());
-        }
-    }
-
-    private void showSearch() {
-        asked++;
-        place = null;
-        showPage();
-    }
-
-    private void showPage() {
-        boolean isRecord = place != null;
-        heading.setAccessibleText(say(isRecord ? "Record" : "Search records"));
-        toSearch.setText(isHit ? "‹ " + say("Back to the list") : say("Search…"));
-        PanelParts.show(record, isRecord);
-        PanelParts.show(search, !isRecord);
-        PanelParts.show(toSearch, isRecord);
-        PanelParts.show(toLogs, isRecord);
-        PanelParts.show(follow, isRecord && !run.model().snapshot().isWatched());
-    }
-
     /// Updates the record for the shown snapshot. Reads a missing record again if the shown run has
     /// changed, because the present may have a record that the past lacked.
     public void follow(Snapshot snapshot) {
@@ -212,9 +166,9 @@ public final class RecordPanel extends VBox {
         }
     }
 
-    /// Cancels the search and ignores pending reads. Call it when the panel is closed.
+    /// Ignores pending reads. Call it when the panel is closed.
     public void stop() {
         asked++;
-        search.cancel();
+        place = null;
     }
 }

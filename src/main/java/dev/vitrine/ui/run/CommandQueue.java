@@ -2,7 +2,7 @@ package dev.vitrine.ui.run;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.ui.model.Futures;
+import dev.vitrine.support.failure.Futures;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

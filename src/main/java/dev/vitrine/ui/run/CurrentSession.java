@@ -6,14 +6,15 @@ import dev.vitrine.cluster.live.RequestResponse;
 import dev.vitrine.cluster.workload.ReceivedRecord;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.details.ledger.LedgerPort;
+import dev.vitrine.picture.details.logs.LogPort;
+import dev.vitrine.picture.details.logs.ShownLogs;
 import dev.vitrine.run.RunData;
 import dev.vitrine.run.action.UserRequest;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.model.Futures;
 import dev.vitrine.ui.run.CommandQueue.Order;
-import dev.vitrine.ui.view.ledger.LedgerPort;
-import dev.vitrine.ui.view.logs.LogPort;
 
 import javafx.application.Platform;
 import javafx.beans.property.ReadOnlyObjectProperty;

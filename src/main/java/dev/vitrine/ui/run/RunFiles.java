@@ -6,11 +6,11 @@ import static dev.vitrine.support.text.Texts.say;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.picture.shapes.NumberFormats;
+import dev.vitrine.support.failure.Futures;
 import dev.vitrine.support.output.OutputKind;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.FilePrompt;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.model.Futures;
 
 import javafx.application.Platform;
 import javafx.stage.FileChooser.ExtensionFilter;

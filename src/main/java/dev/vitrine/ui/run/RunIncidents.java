@@ -8,9 +8,9 @@ import dev.vitrine.model.projection.news.NewsFeed;
 import dev.vitrine.model.projection.snapshot.Incident;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.presenter.IncidentText;
 import dev.vitrine.run.RecordedMoment;
 import dev.vitrine.ui.common.Notifications;
-import dev.vitrine.ui.model.IncidentText;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.RunSlider;
 

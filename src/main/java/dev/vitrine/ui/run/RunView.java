@@ -9,6 +9,8 @@ import dev.vitrine.model.projection.snapshot.FrameTraffic;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.StageScale;
+import dev.vitrine.picture.details.logs.ShownLogs;
+import dev.vitrine.picture.details.logs.StageRecords;
 import dev.vitrine.picture.frames.topics.FlowLayout;
 import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.playback.Moment;
@@ -29,7 +31,6 @@ import dev.vitrine.ui.model.Score;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.panel.RunSlider;
 import dev.vitrine.ui.panel.TimeBar;
-import dev.vitrine.ui.view.logs.StageRecords;
 
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;

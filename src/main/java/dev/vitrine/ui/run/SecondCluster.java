@@ -4,6 +4,8 @@ import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.workload.ReceivedRecord;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.details.logs.ShownLogs;
+import dev.vitrine.picture.details.logs.StageRecords;
 import dev.vitrine.picture.playback.Playback;
 import dev.vitrine.picture.playback.Source;
 import dev.vitrine.picture.scene.RecordContents;
@@ -11,7 +13,6 @@ import dev.vitrine.run.LiveFeed;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.RunData;
 import dev.vitrine.ui.common.Commands;
-import dev.vitrine.ui.view.logs.StageRecords;
 
 import org.jspecify.annotations.Nullable;
 

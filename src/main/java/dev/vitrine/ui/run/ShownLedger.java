@@ -2,8 +2,8 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.cluster.workload.ledger.Ledger;
 import dev.vitrine.cluster.workload.ledger.RecordFate;
+import dev.vitrine.picture.details.ledger.LedgerPort;
 import dev.vitrine.run.RunData;
-import dev.vitrine.ui.view.ledger.LedgerPort;
 
 import org.jspecify.annotations.Nullable;
 

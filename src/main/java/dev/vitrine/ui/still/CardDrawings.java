@@ -1,13 +1,13 @@
 package dev.vitrine.ui.still;
 
 import dev.vitrine.lesson.Lesson;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.ui.course.CardPictures;
 import dev.vitrine.ui.course.StageRecordings;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.theme.Theme;
 
 import java.nio.file.Path;
 import java.util.Optional;

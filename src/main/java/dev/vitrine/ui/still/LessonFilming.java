@@ -1,6 +1,10 @@
 package dev.vitrine.ui.still;
 
 import dev.vitrine.cluster.tools.CommandOutput;
+import dev.vitrine.export.film.RunPart;
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.web.LessonPage;
+import dev.vitrine.export.web.PageFormat;
 import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.CodePage;
 import dev.vitrine.lesson.Diagnosis;
@@ -13,22 +17,26 @@ import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.challenge.ChallengeSettings;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.picture.messages.EpisodeSequence;
+import dev.vitrine.picture.messages.Sequence;
 import dev.vitrine.picture.playback.Direction;
 import dev.vitrine.picture.playback.EpisodePaces;
 import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.picture.words.History;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.film.RunPart;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.web.LessonPage;
-import dev.vitrine.ui.web.PageFormat;
+import dev.vitrine.ui.side.Place;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// Fills a [LessonPage] with the [LessonMoments] and the movements between them.
@@ -50,6 +58,9 @@ public class LessonFilming extends LessonMoments {
     private RunSpan.@Nullable Mark last;
 
     private String step = "";
+
+    /// The subject whose messages the step shows; null if it shows none.
+    private @Nullable Subject messagesOf;
 
     /// Whether the cluster has acted since the last moment.
     private boolean hasActed;
@@ -75,6 +86,11 @@ public class LessonFilming extends LessonMoments {
     @Override
     final void follow(ViewDirective.Resolved directive) {
         frames.follow(directive);
+        boolean opensMessages = Place.named(directive.tab()).equals(Optional.of(Place.MESSAGES));
+        messagesOf =
+                opensMessages
+                        ? Objects.requireNonNullElse(directive.selected(), new Subject.OfCluster())
+                        : null;
     }
 
     /// The page, which is complete when the lesson has ended.
@@ -144,6 +160,7 @@ public class LessonFilming extends LessonMoments {
             return;
         }
         HeadlessDrawing.run(() -> hidePorts(frames.model()));
+        HeadlessDrawing.run(() -> page.setMessages(messagesIn(state.left())));
         // The wide stage comes first, because only its cards move from their former places.
         for (PageFormat format :
                 hasActed ? PageFormat.values() : new PageFormat[] {PageFormat.WIDE}) {
@@ -157,6 +174,16 @@ public class LessonFilming extends LessonMoments {
                 addFrame(format, HeadlessDrawing.of(frames::next));
             }
         }
+    }
+
+    /// The messages of the newest episode in which the step's subject takes part; null for none.
+    private @Nullable Sequence messagesIn(Snapshot now) {
+        boolean isInStep = frames.model().phaseProperty().get() == LessonModel.Phase.RUNNING;
+        return Optional.ofNullable(messagesOf)
+                .filter(_ -> isInStep)
+                .flatMap(subject -> History.newestEpisodeOf(subject, now))
+                .map(episode -> new EpisodeSequence(episode, now, frames.model().names()).whole())
+                .orElse(null);
     }
 
     void film(RunSpan span, PageFormat format) {

@@ -1,11 +1,18 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.export.film.RunPart;
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StillSnapshots;
+import dev.vitrine.export.web.PageFormat;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.details.logs.StillRecords;
 import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.shapes.Drawing;
@@ -16,18 +23,10 @@ import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.picture.sides.SidesLayout;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.run.RunData;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.course.StepOnStage;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.film.RunPart;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StillSnapshots;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.web.PageFormat;
 
 import org.jspecify.annotations.Nullable;
 
@@ -144,7 +143,7 @@ final class LessonFrames implements DrawingSource {
     /// Advances the time by one frame, and draws that frame.
     Drawing next() {
         frameMs += RunPart.FRAME_MS;
-        return draw(DrawingView.TRAVEL_MS);
+        return draw(DrawingInput.TRAVEL_MS);
     }
 
     /// Sets the format of the next frames, and takes the options of the model's step.

@@ -1,6 +1,7 @@
 package dev.vitrine.ui.still;
 
 import dev.vitrine.cluster.tools.CommandOutput;
+import dev.vitrine.export.slide.PlayedLesson;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.AnswerResult;
 import dev.vitrine.lesson.CodePage;
@@ -15,15 +16,14 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Prompt;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.run.player.ForwardingAudience;
 import dev.vitrine.run.player.Turn;
 import dev.vitrine.ui.course.LessonPlay;
 import dev.vitrine.ui.course.Pacing;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.slide.PlayedLesson;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.export.slide.PlayedLesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.common.ScaledRoot;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.theme.Theme;
 
 import java.util.function.Consumer;
 

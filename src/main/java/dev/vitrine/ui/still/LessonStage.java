@@ -1,5 +1,10 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.export.handout.Figure;
+import dev.vitrine.export.handout.LessonTranscript;
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StillSnapshots;
+import dev.vitrine.export.web.PageFormat;
 import dev.vitrine.lesson.Action;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
@@ -9,7 +14,11 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.details.logs.StillRecords;
 import dev.vitrine.picture.scene.StageAnswers;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.scene.StepNeeds;
@@ -20,15 +29,6 @@ import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.picture.sides.SidesLayout;
 import dev.vitrine.ui.course.StepOnStage;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.handout.Figure;
-import dev.vitrine.ui.handout.LessonTranscript;
-import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StillSnapshots;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.web.PageFormat;
 
 import org.jspecify.annotations.Nullable;
 

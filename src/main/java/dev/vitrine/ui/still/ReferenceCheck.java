@@ -1,6 +1,7 @@
 package dev.vitrine.ui.still;
 
 import dev.vitrine.cluster.tools.OutputValue;
+import dev.vitrine.export.slide.PlayedLesson;
 import dev.vitrine.lesson.CodePage;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.LessonOutcome;
@@ -8,6 +9,8 @@ import dev.vitrine.lesson.OutputSpot;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.picture.frames.AnswerMarks;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.scene.UndrawnRecords;
@@ -21,10 +24,7 @@ import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.lesson.SmallScreen;
-import dev.vitrine.ui.slide.PlayedLesson;
 
 import org.jspecify.annotations.Nullable;
 

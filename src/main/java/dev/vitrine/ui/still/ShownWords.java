@@ -6,11 +6,11 @@ import dev.vitrine.lesson.Challenge;
 import dev.vitrine.lesson.ChangeableSetting;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.picture.words.ShownQuestion;
+import dev.vitrine.presenter.ChallengeModel;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.SettingText;
 import dev.vitrine.run.player.Turn;
 import dev.vitrine.ui.console.StepOutput;
-import dev.vitrine.ui.model.ChallengeModel;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.SettingText;
 
 import java.util.ArrayList;
 import java.util.List;

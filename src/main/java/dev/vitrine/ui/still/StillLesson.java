@@ -1,11 +1,11 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.export.slide.PlayedLesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.slide.PlayedLesson;
 
 /// Shows the [LessonMoments] in a [StillWindow], and lets a subclass inspect the window.
 public abstract class StillLesson extends LessonMoments implements AutoCloseable {

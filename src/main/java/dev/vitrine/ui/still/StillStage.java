@@ -1,11 +1,15 @@
 package dev.vitrine.ui.still;
 
 import dev.vitrine.cluster.tools.OutputValue;
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StillSnapshots;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
+import dev.vitrine.picture.details.logs.StillRecords;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
@@ -15,16 +19,12 @@ import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.sides.SideHistory;
 import dev.vitrine.picture.sides.SidesLayout;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.ValueMarks;
 import dev.vitrine.ui.console.StageLight;
-import dev.vitrine.ui.console.ValueMarks;
 import dev.vitrine.ui.course.StepOnStage;
 import dev.vitrine.ui.lesson.SmallScreen;
 import dev.vitrine.ui.lesson.StageRoom;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StillSnapshots;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 

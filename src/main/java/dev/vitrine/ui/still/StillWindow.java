@@ -1,19 +1,24 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StillSnapshots;
 import dev.vitrine.lesson.Guidance;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.paint.Theme;
+import dev.vitrine.picture.details.logs.StillRecords;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.sides.SideHistory;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.support.text.Texts;
-import dev.vitrine.ui.StillPanels;
 import dev.vitrine.ui.VitrineWindow;
 import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -22,13 +27,8 @@ import dev.vitrine.ui.common.WindowPreferences.Motion;
 import dev.vitrine.ui.course.LessonLayout;
 import dev.vitrine.ui.course.StartOptions;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.Picture;
+import dev.vitrine.ui.frame.StillPanels;
 import dev.vitrine.ui.lesson.LessonStyles;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StillSnapshots;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
@@ -98,7 +98,7 @@ final class StillWindow implements AutoCloseable {
     /// Applies the view directive of a step, such as its selection.
     void follow(ViewDirective.Resolved directive) {
         window.layout().follow(directive);
-        window.layout().view().showPicture(null, false);
+        window.layout().showStageAlone();
         if (panels != null) {
             panels.follow(directive);
         }

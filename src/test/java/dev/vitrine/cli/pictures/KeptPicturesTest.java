@@ -3,8 +3,8 @@ package dev.vitrine.cli.pictures;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vitrine.paint.Picture;
 import dev.vitrine.picture.shapes.Box;
-import dev.vitrine.ui.draw.Picture;
 import dev.vitrine.ui.still.PictureText;
 import dev.vitrine.ui.still.Screenshot;
 

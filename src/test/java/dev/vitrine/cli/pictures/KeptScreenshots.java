@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.vitrine.Generated;
 import dev.vitrine.cluster.live.OperatingSystem;
+import dev.vitrine.export.handout.Html;
+import dev.vitrine.export.web.WebPage;
 import dev.vitrine.ui.Golden;
-import dev.vitrine.ui.handout.Html;
 import dev.vitrine.ui.still.Screenshot;
-import dev.vitrine.ui.web.WebPage;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -15,10 +15,10 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.picture.details.logs.LogPort;
 import dev.vitrine.picture.scene.ReceivedRecords;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.LogReadText;
-import dev.vitrine.ui.view.logs.LogPort;
 
 import org.jspecify.annotations.Nullable;
 

@@ -9,6 +9,8 @@ import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.frames.AnswerMarks;
@@ -21,9 +23,6 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 
@@ -80,7 +79,7 @@ final class AnswerMarksTest {
                         script.nowMs(),
                         1_150,
                         440,
-                        DrawingView.TRAVEL_MS,
+                        DrawingInput.TRAVEL_MS,
                         null,
                         Theme.LIGHT.palette());
         return Fx.on(() -> stage.draw(input, new FontMeasure()));

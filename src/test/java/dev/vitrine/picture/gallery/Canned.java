@@ -1,13 +1,12 @@
 package dev.vitrine.picture.gallery;
 
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ final class Canned {
                                 exhibit.nowMs(),
                                 width,
                                 height,
-                                DrawingView.TRAVEL_MS,
+                                DrawingInput.TRAVEL_MS,
                                 selection,
                                 theme.palette()),
                         new FontMeasure()));

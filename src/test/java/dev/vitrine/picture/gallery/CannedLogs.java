@@ -6,9 +6,9 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.picture.details.logs.LogPort;
 import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordRow;
-import dev.vitrine.ui.view.logs.LogPort;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,8 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.scene.RecordContents;
@@ -19,8 +21,6 @@ import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 

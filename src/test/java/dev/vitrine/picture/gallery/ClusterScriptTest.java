@@ -53,7 +53,7 @@ final class ClusterScriptTest {
     @MethodSource("exhibits")
     void everyExhibitKeepsKafkasPromisesButTheOneThatIsMeantToBreakThem(
             String name, Snapshot snapshot) {
-        if (name.equals("checks-violated")) {
+        if (name.equals("metrics-violated")) {
             assertThat(violated(snapshot))
                     .containsExactlyInAnyOrder("one-leader", "committed-everywhere");
         } else {

@@ -20,6 +20,8 @@ import dev.vitrine.lesson.ViewDirective.Target;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.frames.cards.BrokerCards;
@@ -47,8 +49,6 @@ import dev.vitrine.picture.signs.Placer;
 import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

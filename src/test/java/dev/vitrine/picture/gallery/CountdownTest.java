@@ -6,6 +6,8 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.scene.StageOptions;
@@ -16,8 +18,6 @@ import dev.vitrine.picture.shapes.LayoutFaults;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

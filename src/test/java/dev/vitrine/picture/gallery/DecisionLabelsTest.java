@@ -8,6 +8,8 @@ import dev.vitrine.model.projection.snapshot.Arrow;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.PhaseDetail;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.playback.Moment;
@@ -17,9 +19,6 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -134,7 +133,7 @@ final class DecisionLabelsTest {
                         script.nowMs(),
                         1_366,
                         560,
-                        DrawingView.TRAVEL_MS,
+                        DrawingInput.TRAVEL_MS,
                         null,
                         Theme.LIGHT.palette());
         return Fx.on(() -> stage.draw(input, new FontMeasure()));

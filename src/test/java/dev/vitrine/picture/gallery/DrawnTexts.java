@@ -3,6 +3,8 @@ package dev.vitrine.picture.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
@@ -10,8 +12,6 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.LayoutFaults;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 

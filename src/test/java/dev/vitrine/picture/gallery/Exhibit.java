@@ -4,14 +4,14 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.scene.ChapterNeeds;
 import dev.vitrine.picture.scene.StepNeeds;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.DrawingSource;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.image.Image;
 

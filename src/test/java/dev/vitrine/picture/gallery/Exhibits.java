@@ -5,6 +5,7 @@ import dev.vitrine.engine.event.Event.EpochStart;
 import dev.vitrine.engine.event.Event.GroupMember;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.export.film.DatedStage;
 import dev.vitrine.model.projection.news.PhaseText;
 import dev.vitrine.model.projection.snapshot.Episode;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -19,7 +20,6 @@ import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.support.text.Texts;
-import dev.vitrine.ui.export.DatedStage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +49,8 @@ public final class Exhibits {
                 .orElseThrow();
     }
 
-    /// All exhibits: those of the stage, then those of each view. They are created once, since that
-    /// takes seconds.
+    /// All exhibits: those of the stage, then those of the side panel and the charts. They are
+    /// created once, since that takes seconds.
     public static synchronized List<Exhibit> all() {
         if (told == null) {
             told = emit();
@@ -78,12 +78,12 @@ public final class Exhibits {
         all.addAll(FaultExhibits.all());
         all.addAll(LogsExhibits.all());
         all.addAll(LedgerExhibits.all());
-        all.addAll(WireExhibits.all());
+
         all.addAll(InsightExhibits.all());
         all.addAll(GroupExhibits.all());
         all.addAll(TransactionExhibits.all());
         all.addAll(ClientMetadataExhibits.all());
-        all.addAll(TimelineExhibits.all());
+        all.addAll(TrafficExhibits.all());
         all.add(film(failedOver()));
         return List.copyOf(all);
     }

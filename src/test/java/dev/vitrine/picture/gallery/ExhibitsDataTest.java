@@ -3,6 +3,7 @@ package dev.vitrine.picture.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Generated;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
@@ -11,8 +12,6 @@ import dev.vitrine.picture.shapes.LayoutFaults;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,7 +66,7 @@ class ExhibitsDataTest {
                         exhibit.nowMs(),
                         exhibit.width(),
                         exhibit.height(),
-                        DrawingView.TRAVEL_MS,
+                        DrawingInput.TRAVEL_MS,
                         exhibit.selection(),
                         Theme.DARK.palette());
         return exhibit.source().get().draw(input, NO_FONT);

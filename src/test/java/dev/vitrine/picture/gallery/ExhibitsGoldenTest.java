@@ -1,9 +1,9 @@
 package dev.vitrine.picture.gallery;
 
 import dev.vitrine.Generated;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.Golden;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,18 +21,17 @@ class ExhibitsGoldenTest {
     @ValueSource(
             strings = {
                 "charts-storm-dark",
-                "compact-microscope-unclean-election-dark",
                 "groups-eager-light",
                 "ledger-every-fate-light",
-                "quorum-lost-dark",
+                "messages-failover-light",
+                "replicas-in-the-panel-dark",
                 "stage-faults-dark",
                 "stage-healthy-light",
                 "stage-held-dark",
                 "stage-lesson-lost-light",
                 "stage-lesson-points-at-partition-dark",
                 "stage-lesson-transactions-light",
-                "stage-ten-brokers-light",
-                "timeline-failover-light"
+                "stage-ten-brokers-light"
             })
     void looksAsItDid(String name) throws IOException {
         int dash = name.lastIndexOf('-');

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.vitrine.Sweep;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.export.film.DatedStage;
+import dev.vitrine.export.film.FilmKind;
+import dev.vitrine.export.film.FilmPlan;
+import dev.vitrine.export.film.Filming;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.export.DatedStage;
-import dev.vitrine.ui.film.FilmKind;
-import dev.vitrine.ui.film.FilmPlan;
-import dev.vitrine.ui.film.Filming;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.application.Platform;
 

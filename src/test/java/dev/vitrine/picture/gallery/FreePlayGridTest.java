@@ -6,6 +6,8 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.snapshot.RecordTotals;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.PlayedStage;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
@@ -19,9 +21,6 @@ import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -56,7 +55,7 @@ final class FreePlayGridTest extends GridLesson {
                         script.nowMs(),
                         1_440,
                         700,
-                        DrawingView.TRAVEL_MS,
+                        DrawingInput.TRAVEL_MS,
                         selection,
                         RecordHighlight.NONE,
                         List.of(),

@@ -1,9 +1,9 @@
 package dev.vitrine.picture.gallery;
 
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.theme.Styles;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.application.Application;
 import javafx.scene.Scene;

@@ -3,6 +3,9 @@ package dev.vitrine.picture.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.engine.event.Event;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
@@ -10,10 +13,6 @@ import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -76,7 +75,7 @@ class GreyStatesTest {
                                                 script.nowMs(),
                                                 WIDTH,
                                                 height,
-                                                DrawingView.TRAVEL_MS,
+                                                DrawingInput.TRAVEL_MS,
                                                 null,
                                                 theme.palette()),
                                         new FontMeasure());

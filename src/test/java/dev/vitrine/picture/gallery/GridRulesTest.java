@@ -7,6 +7,7 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.StageScale;
 import dev.vitrine.picture.shapes.Box;
@@ -16,7 +17,6 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.ShapeKey;
 import dev.vitrine.picture.signs.StageMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

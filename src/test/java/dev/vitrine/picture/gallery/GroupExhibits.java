@@ -6,7 +6,7 @@ import dev.vitrine.engine.event.Event.RebalanceStep;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.ui.view.groups.GroupsView;
+import dev.vitrine.picture.details.groups.OwnersPicture;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 final class GroupExhibits {
     private static final String GROUP = "billing";
     private static final String TOPIC = "orders";
-    private static final double WIDTH = 1_240;
+    private static final double WIDTH = 440;
     private static final double HEIGHT = 420;
     private static final int COORDINATOR = 2;
 
@@ -45,17 +45,16 @@ final class GroupExhibits {
     }
 
     static List<Exhibit> all() {
-        return List.of(
-                eager(), inTheDrawer(), cooperative(), consumerProtocol(), paused(), big(), none());
+        return List.of(eager(), cooperative(), consumerProtocol(), paused(), big());
     }
 
     private Exhibit exhibit(String name, String words, double height, @Nullable Subject selection) {
         return Exhibit.of(
-                () -> new GroupsView(() -> ClusterScript.START_MS),
+                () -> new OwnersPicture(() -> ClusterScript.START_MS),
                 name,
                 words,
                 script,
-                selection,
+                selection == null ? new Subject.OfGroup("billing") : selection,
                 WIDTH,
                 height);
     }
@@ -192,15 +191,6 @@ final class GroupExhibits {
         told.run(6_000);
         return told.exhibit(
                 "eager", "A third member joins: the eager protocol stops everybody", HEIGHT, null);
-    }
-
-    /// As it opens: lower than what there is to see.
-    private static Exhibit inTheDrawer() {
-        return eager().in(
-                        900,
-                        172,
-                        "eager-in-the-drawer",
-                        "The same in the drawer as it opens, which scrolls");
     }
 
     private static Exhibit cooperative() {
@@ -378,18 +368,5 @@ final class GroupExhibits {
         return assignments.entrySet().stream()
                 .map(entry -> ClusterScript.member(entry.getKey(), Map.of(TOPIC, entry.getValue())))
                 .toArray(GroupMember[]::new);
-    }
-
-    private static Exhibit none() {
-        ClusterScript script = new ClusterScript();
-        script.nodes(1);
-        return Exhibit.of(
-                () -> new GroupsView(() -> ClusterScript.START_MS),
-                "no-group",
-                "There is no group yet",
-                script,
-                null,
-                900,
-                130);
     }
 }

@@ -5,13 +5,11 @@ import dev.vitrine.engine.event.Event.QuorumRole;
 import dev.vitrine.engine.event.Event.ReplicaRole;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.details.charts.ChartsPicture;
+import dev.vitrine.picture.details.charts.MetricStrip;
 import dev.vitrine.picture.shapes.DrawingSource;
-import dev.vitrine.ui.view.charts.ChartsView;
-import dev.vitrine.ui.view.charts.MetricStrip;
-import dev.vitrine.ui.view.checks.ChecksView;
-import dev.vitrine.ui.view.quorum.QuorumView;
-import dev.vitrine.ui.view.why.WhyView;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +19,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /// The quorum, the chains of causes, the checks and the charts.
-final class InsightExhibits {
-    private static final double WIDTH = 1_000;
-    private static final double HEIGHT = 300;
-    private static final Subject ORDERS_1 = new Subject.OfPartition("orders", 1);
+public final class InsightExhibits {
     private static final TopicPartition ORDERS_2 = new TopicPartition("orders", 2);
 
     /// The replicas of each partition of `orders`, its first leader first.
@@ -40,56 +35,15 @@ final class InsightExhibits {
     static List<Exhibit> all() {
         return List.of(
                 exhibit(
-                        QuorumView::new,
-                        "elected",
-                        "A controller was killed; another was elected",
-                        failover(),
-                        ORDERS_1),
-                exhibit(
-                        QuorumView::new,
-                        "lost",
-                        "One of three voters runs: no quorum",
-                        lost(),
-                        null),
-                exhibit(
-                        WhyView::new,
-                        "leader",
-                        "A leader change, back to the kill",
-                        failover(),
-                        ORDERS_1),
-                exhibit(
-                        WhyView::new,
-                        "controller",
-                        "A new controller, back to the kill",
-                        failover(),
-                        new Subject.OfNode(2)),
-                exhibit(
-                        WhyView::new,
-                        "refused",
-                        "A refused batch: a broker was killed, and a setting wants three in sync",
-                        rejected(),
-                        new Subject.OfClient("checkout")),
-                exhibit(
-                        WhyView::new,
-                        "loop",
-                        "A consumer drops out of its group and comes back, again and again",
-                        loop(),
-                        null),
-                exhibit(ChecksView::new, "hold", "All that must hold does", failover(), null),
-                exhibit(
-                        ChecksView::new,
+                        () -> new MetricStrip(_ -> {}, () -> {}),
                         "violated",
                         "A cluster that breaks two of its promises",
                         broken(),
-                        null),
+                        null,
+                        1_280,
+                        MetricStrip.HEIGHT),
                 exhibit(
-                        ChecksView::new,
-                        "not-judged",
-                        "All replicas in sync lost power: what is gone was not promised",
-                        withoutPower(),
-                        null),
-                exhibit(
-                        () -> new ChartsView(_ -> {}),
+                        () -> new ChartsPicture(_ -> {}, _ -> {}),
                         "storm",
                         "A minute in which a broker was killed and came back",
                         storm(),
@@ -106,13 +60,19 @@ final class InsightExhibits {
                         MetricStrip.HEIGHT));
     }
 
-    private static Exhibit exhibit(
-            Supplier<DrawingSource> source,
-            String name,
-            String words,
-            InsightExhibits told,
-            @Nullable Subject selection) {
-        return exhibit(source, name, words, told, selection, WIDTH, HEIGHT);
+    /// The last moment of a script that has no picture.
+    public static Snapshot snapshotOf(String name) {
+        InsightExhibits told =
+                switch (name) {
+                    case "failover" -> failover();
+                    case "no quorum" -> lost();
+                    case "refused" -> rejected();
+                    case "loop" -> loop();
+                    case "broken" -> broken();
+                    case "without power" -> withoutPower();
+                    default -> throw new IllegalArgumentException(name);
+                };
+        return told.script.snapshot();
     }
 
     private static Exhibit exhibit(

@@ -8,7 +8,10 @@ import dev.vitrine.model.projection.snapshot.Metrics.Metric;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.Lag;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.Stages;
+import dev.vitrine.picture.details.groups.OwnersPicture;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
@@ -17,10 +20,7 @@ import dev.vitrine.picture.shapes.NumberFormats;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.words.Detail;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.model.WindowModel;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.view.groups.GroupsView;
 
 import org.junit.jupiter.api.Test;
 
@@ -115,7 +115,16 @@ class LagWithoutACommitTest {
                 .extracting(Shape.Label::text)
                 .contains("–", "no offset committed yet");
         assertThat(inspected()).isEqualTo("– | no offset committed yet");
-        Drawing groups = draw(new GroupsView(() -> ClusterScript.START_MS));
+        Subject billing = new Subject.OfGroup("billing");
+        DrawingSource owners = new OwnersPicture(() -> ClusterScript.START_MS);
+        Drawing groups =
+                Canned.draw(
+                        owners,
+                        Exhibit.of(() -> owners, "", "", script, billing, 440, 300),
+                        billing,
+                        440,
+                        300,
+                        Theme.DARK);
         assertThat(element(groups, "groups-lag-orders-0").state()).isEqualTo("–");
         assertThat(groups.labels())
                 .extracting(Shape.Label::text)

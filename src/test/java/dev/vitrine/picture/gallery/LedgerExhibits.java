@@ -10,8 +10,8 @@ import dev.vitrine.cluster.workload.ledger.RecordFate.State;
 import dev.vitrine.cluster.workload.ledger.RecordFate.Trace;
 import dev.vitrine.cluster.workload.ledger.RecordId;
 import dev.vitrine.cluster.workload.ledger.RecordStatus;
-import dev.vitrine.ui.view.ledger.LedgerPort;
-import dev.vitrine.ui.view.ledger.LedgerView;
+import dev.vitrine.picture.details.ledger.LedgerPicture;
+import dev.vitrine.picture.details.ledger.LedgerPort;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -44,12 +44,12 @@ final class LedgerExhibits {
 
     private static Exhibit exhibit(String name, String words, ClusterScript script, Report report) {
         return Exhibit.of(
-                () -> new LedgerView(new Canned(report), highlight -> {}),
+                () -> new LedgerPicture(new Canned(report), (_, _) -> {}),
                 name,
                 words,
                 script,
                 null,
-                1_200,
+                440,
                 260);
     }
 
@@ -90,7 +90,7 @@ final class LedgerExhibits {
                         new Produced(1_280, 1_266, 9, 5, 5, 3),
                         0,
                         standings,
-                        1_200,
+                        440,
                         new TreeMap<>(Map.of("NOT_ENOUGH_REPLICAS", 4L, "REQUEST_TIMED_OUT", 5L)),
                         newest);
         ProducerReport clicks =

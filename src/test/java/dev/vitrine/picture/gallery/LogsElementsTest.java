@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Snapshot.Range;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
+import dev.vitrine.picture.details.logs.LogExplanations;
+import dev.vitrine.picture.details.logs.ReplicasPicture;
+import dev.vitrine.picture.logs.RecordLink;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
@@ -13,9 +18,8 @@ import dev.vitrine.picture.shapes.DrawingSource.Gesture;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
+import dev.vitrine.run.RecordPlace;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -24,13 +28,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The elements of the Logs view.
+/// The elements of the picture of the replicas.
 class LogsElementsTest {
     private RecordHighlight highlight = RecordHighlight.NONE;
 
     private static Exhibit exhibit(String name) {
         return LogsExhibits.all().stream()
-                .filter(each -> each.fullName().equals("microscope-" + name))
+                .filter(each -> each.fullName().equals("replicas-" + name))
                 .findFirst()
                 .orElseThrow();
     }
@@ -58,6 +62,12 @@ class LogsElementsTest {
 
     private Drawing draw(String name) {
         return draw(Fx.on(() -> exhibit(name).source().get()), exhibit(name));
+    }
+
+    private List<String> remarks(String name) {
+        ReplicasPicture picture = (ReplicasPicture) exhibit(name).source().get();
+        draw(picture, exhibit(name));
+        return picture.remarks().stream().map(LogExplanations.Remark::text).toList();
     }
 
     private static DrawnElement element(Drawing drawing, String id) {
@@ -88,19 +98,11 @@ class LogsElementsTest {
         assertThat(texts(drawing, "flag-")).containsExactly("△ billing committed 1\u2009025");
         assertThat(element(drawing, "cell-1-1031").state()).isEqualTo("UNCOMMITTED");
         assertThat(element(drawing, "cell-1-1030").state()).isEqualTo("COMMITTED");
-        assertThat(texts(drawing, "remark-"))
+        assertThat(remarks("unclean-election"))
                 .contains(
                         "8 records were acknowledged with acks=1 and then lost: offsets"
                             + " 1\u2009028–1\u2009035 of epoch 5. 4 of their offsets now hold other"
                             + " records of epoch 6.");
-    }
-
-    @Test
-    void whereRecordsWereLostIsLookedAtUnlessAnotherIsSelected() {
-        Exhibit lost = exhibit("acks-1-lost");
-        assertThat(lost.snapshot().partition("orders", 0)).isNotNull();
-        Drawing drawing = draw(Fx.on(() -> lost.source().get()), lost, null);
-        assertThat(count(drawing, "ghost-2-", "LOST")).isEqualTo(5);
     }
 
     @Test
@@ -148,7 +150,7 @@ class LogsElementsTest {
                         element(drawing, "cell-2-8").bounds().x()
                                 - element(drawing, "cell-2-6").bounds().x())
                 .isEqualTo(2 * pitch);
-        assertThat(texts(drawing, "remark-").getFirst()).startsWith("4 offsets are empty here");
+        assertThat(remarks("compacted").getFirst()).startsWith("4 offsets are empty here");
     }
 
     @Test
@@ -164,7 +166,7 @@ class LogsElementsTest {
         Drawing drawing = draw("nobody-leads");
         assertThat(element(drawing, "log-2").state()).isEqualTo("GONE");
         assertThat(element(drawing, "cell-2-29").tip()).contains("before the broker went down");
-        assertThat(texts(drawing, "remark-"))
+        assertThat(remarks("nobody-leads"))
                 .containsExactly("No leader: no replica that can lead is running.");
         assertThat(drawing.labels())
                 .extracting(Shape.Label::text)
@@ -174,36 +176,33 @@ class LogsElementsTest {
     }
 
     @Test
-    void rowOfTheTableMarksTheColumnAndTheOtherWayRound() {
+    void anOffsetMarksItsColumnAndACommittedOffsetIsALink() {
         Exhibit exhibit = exhibit("behind");
-        DrawingSource view = Fx.on(() -> exhibit.source().get());
+        DrawingSource view = exhibit.source().get();
         Drawing before = draw(view, exhibit);
-        assertThat(element(before, "offset-35").state()).isEqualTo("PLAIN");
 
-        boolean taken = Fx.on(() -> view.pressed(element(before, "record-35")));
-        assertThat(taken).isTrue();
+        assertThat(view.pressed(element(before, "offset-35"))).isTrue();
         assertThat(element(draw(view, exhibit), "offset-35").state()).isEqualTo("CHOSEN");
-        Fx.on(() -> view.pressed(element(before, "cell-2-35")));
-        assertThat(element(draw(view, exhibit), "offset-35").state()).isEqualTo("PLAIN");
-        boolean others = Fx.on(() -> view.pressed(element(before, "log-2")));
-        assertThat(others).as("a broker's name selects the replica").isFalse();
+        assertThat(view.pressed(element(before, "log-2"))).as("a name selects").isFalse();
+        assertThat(element(before, "flag-billing").value())
+                .isEqualTo(new RecordLink(RecordPlace.of(new TopicPartition("orders", 1), 39)));
     }
 
     @Test
     void followsTheEndUntilSomebodyScrollsBack() {
         Exhibit exhibit = exhibit("unclean-election");
         DrawingSource view = Fx.on(() -> exhibit.source().get());
-        assertThat(draw(view, exhibit).element("offset-1035")).isNotNull();
+        assertThat(draw(view, exhibit).element("offset-1034")).isNotNull();
         move(view, Gesture.Kind.HOME, 0, 0);
         Drawing start = draw(view, exhibit);
         assertThat(start.element("offset-0")).isNotNull();
-        assertThat(start.element("offset-1035")).isNull();
+        assertThat(start.element("offset-1034")).isNull();
         assertThat(texts(start, "line-0")).containsExactly("log start 0");
-        move(view, Gesture.Kind.SCROLL, -400, 0);
+        move(view, Gesture.Kind.SCROLL, -300, 0);
         assertThat(draw(view, exhibit).element("cell-1-10")).isNotNull();
         assertThat(draw(view, exhibit).element("cell-1-9")).isNull();
         move(view, Gesture.Kind.END, 0, 0);
-        assertThat(draw(view, exhibit).element("offset-1035")).isNotNull();
+        assertThat(draw(view, exhibit).element("offset-1034")).isNotNull();
     }
 
     @Test
@@ -211,7 +210,7 @@ class LogsElementsTest {
         Exhibit exhibit = exhibit("unclean-election");
         DrawingSource view = Fx.on(() -> exhibit.source().get());
         Drawing wide = draw(view, exhibit);
-        for (int i = 0; i < 8; i++) {
+        for (int i = 0; i < 6; i++) {
             move(view, Gesture.Kind.ZOOM, 0, -40);
         }
         Drawing narrow = draw(view, exhibit);

@@ -5,8 +5,7 @@ import dev.vitrine.engine.event.Event.EpochStart;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.ui.view.logs.CompactLogsView;
-import dev.vitrine.ui.view.logs.LogsView;
+import dev.vitrine.picture.details.logs.ReplicasPicture;
 
 import java.time.ZoneOffset;
 import java.util.List;
@@ -26,8 +25,7 @@ final class LogsExhibits {
     static List<Exhibit> all() {
         return List.of(
                 uncleanElection(),
-                uncleanElectionInALowDrawer(),
-                uncleanElectionInBrief(),
+                uncleanElection().in(440, 250, "in-the-panel", "The same in the side panel"),
                 leaderAheadAndAFollowerBehind(),
                 acknowledgedByOneAndLost(),
                 compacted(),
@@ -51,15 +49,16 @@ final class LogsExhibits {
         Snapshot snapshot = script.snapshot();
         return new Exhibit(
                 () ->
-                        new LogsView(
+                        new ReplicasPicture(
                                 new CannedLogs(snapshot, script.nowMs() - 60_000, gone, twice),
-                                ZoneOffset.UTC),
+                                ZoneOffset.UTC,
+                                () -> {}),
                 name,
                 words,
                 snapshot,
                 script.nowMs(),
                 selection,
-                1_400,
+                1_060,
                 360);
     }
 
@@ -148,23 +147,6 @@ final class LogsExhibits {
                 "unclean-election",
                 "Eight records that broker 2 acknowledged are cut off as it returns",
                 unclean());
-    }
-
-    private static Exhibit uncleanElectionInALowDrawer() {
-        Exhibit roomy = uncleanElection();
-        return roomy.in(roomy.width(), 136, "low-drawer", roomy.text());
-    }
-
-    private static Exhibit uncleanElectionInBrief() {
-        ClusterScript script = unclean();
-        return Exhibit.of(
-                CompactLogsView::new,
-                "unclean-election",
-                "The same in the inspector",
-                script,
-                SELECTED,
-                284,
-                200);
     }
 
     private static Exhibit leaderAheadAndAFollowerBehind() {

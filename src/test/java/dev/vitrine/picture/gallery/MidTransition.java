@@ -8,7 +8,6 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.shapes.TextMeasure;
-import dev.vitrine.ui.draw.DrawingView;
 
 /// The stage during a transition to the next less detailed zoom level, frozen.
 ///
@@ -39,7 +38,7 @@ record MidTransition(ZoomLevel from, long afterMs) implements DrawingSource {
                 input.nowMs(),
                 input.width(),
                 input.height(),
-                DrawingView.TRAVEL_MS,
+                DrawingInput.TRAVEL_MS,
                 input.selection(),
                 input.highlight(),
                 input.pointedOut(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.export.web.PageFormat;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
@@ -21,7 +22,6 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.signs.LogLines;
 import dev.vitrine.picture.signs.StageMeasure;
-import dev.vitrine.ui.web.PageFormat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

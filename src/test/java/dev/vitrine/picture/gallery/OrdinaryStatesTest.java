@@ -9,6 +9,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.ClientView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.DrawingFile;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.StageScale;
@@ -19,7 +20,6 @@ import dev.vitrine.picture.shapes.DrawnElement.Role;
 import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -16,6 +16,8 @@ import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.logs.StoredBatch;
@@ -32,9 +34,7 @@ import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.picture.signs.StageMeasure;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.FontMeasure;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.theme.Theme;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -9,6 +9,8 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.scene.StageOptions;
@@ -19,9 +21,6 @@ import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 
@@ -70,7 +69,7 @@ class ReaderSignsTest {
                                 script.nowMs(),
                                 1_280,
                                 height,
-                                DrawingView.TRAVEL_MS,
+                                DrawingInput.TRAVEL_MS,
                                 null,
                                 Theme.DARK.palette()),
                         new FontMeasure()));

@@ -6,6 +6,8 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.scene.StageOptions;
@@ -15,9 +17,6 @@ import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 
@@ -69,7 +68,7 @@ class ReadersOnTheStageTest {
                                 script.nowMs(),
                                 1_280,
                                 800,
-                                DrawingView.TRAVEL_MS,
+                                DrawingInput.TRAVEL_MS,
                                 null,
                                 Theme.DARK.palette()),
                         new FontMeasure()));

@@ -3,11 +3,11 @@ package dev.vitrine.picture.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.Scene;
 import javafx.scene.SnapshotParameters;

@@ -8,7 +8,7 @@ import dev.vitrine.model.projection.snapshot.Denial;
 import dev.vitrine.model.projection.snapshot.Rights;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.Stages;
-import dev.vitrine.ui.view.why.WhyView;
+import dev.vitrine.picture.words.Explanation;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,8 +80,8 @@ final class RightsSignsTest {
         DrawnTexts texts = new DrawnTexts(script);
 
         assertThat(texts.of(Stages.detailed(), null)).contains(MISSING, "logged in as ann");
-        assertThat(texts.of(new WhyView(), new Subject.OfClient("app")))
-                .anyMatch(text -> text.contains(MISSING));
+        assertThat(Explanation.of(new Subject.OfClient("app"), script.snapshot()).text())
+                .contains(MISSING);
         assertThat(script.snapshot().activity())
                 .filteredOn(line -> line.text().contains(MISSING))
                 .hasSize(1);

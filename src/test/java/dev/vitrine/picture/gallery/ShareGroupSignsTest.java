@@ -12,14 +12,15 @@ import dev.vitrine.engine.event.ShareChange;
 import dev.vitrine.engine.event.ShareRange;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.fold.ShareSpans;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Snapshot.GroupView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.scene.ZoomLevel;
+import dev.vitrine.picture.words.Explanation;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.view.groups.GroupsView;
-import dev.vitrine.ui.view.why.WhyView;
+import dev.vitrine.ui.model.GroupTables;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -134,10 +135,12 @@ final class ShareGroupSignsTest {
 
         assertThat(texts.of(stage, null))
                 .contains("locked for ann", "locked for bob", "delivery 1");
-        assertThat(texts.of(new GroupsView(() -> 0), KITCHEN))
-                .contains("orders-0, offset 0–2: locked for ann");
-        assertThat(texts.of(new WhyView(), KITCHEN))
-                .anyMatch(text -> text.contains("bob holds offset 3"));
+        Snapshot now = script.snapshot();
+        assertThat(new GroupTables(now.group("kitchen"), now.atMs()).all().getFirst().rows())
+                .anyMatch(row ->
+                        row.subList(0, 2).equals(List.of("orders-0", "0–2"))
+                                && row.getLast().startsWith("locked for ann"));
+        assertThat(Explanation.of(KITCHEN, now).text()).contains("bob holds offset 3");
     }
 
     @Test

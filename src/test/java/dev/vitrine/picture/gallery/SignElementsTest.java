@@ -3,19 +3,16 @@ package dev.vitrine.picture.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.engine.event.Event;
-import dev.vitrine.engine.event.Event.QuorumRole;
-import dev.vitrine.engine.event.Reason;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.Stages;
+import dev.vitrine.picture.details.logs.ReplicasPicture;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingSource;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.view.logs.LogsView;
-import dev.vitrine.ui.view.quorum.QuorumView;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,7 +80,7 @@ class SignElementsTest {
 
     private static Drawing microscope(ClusterScript script, long twice) {
         CannedLogs logs = new CannedLogs(script.snapshot(), script.nowMs(), Set.of(), twice);
-        return draw(Fx.on(() -> new LogsView(logs, ZoneOffset.UTC)), script);
+        return draw(Fx.on(() -> new ReplicasPicture(logs, ZoneOffset.UTC, () -> {})), script);
     }
 
     private static DrawnElement element(Drawing drawing, String id) {
@@ -277,33 +274,5 @@ class SignElementsTest {
         Drawing drawing = microscope(script, 9);
         assertThat(element(drawing, "cell-1-9").state()).isEqualTo("DUPLICATE");
         assertThat(element(drawing, "cell-1-10").state()).isEqualTo("LOST");
-    }
-
-    // ---- the quorum -----------------------------------------------------------------------------
-
-    @Test
-    void votersElementSaysWhatItsBadgeAndItsLockSay() {
-        ClusterScript script = new ClusterScript();
-        script.nodes(3);
-        script.emit(role(script, 1, QuorumRole.CANDIDATE, -1));
-        DrawnElement election = element(draw(new QuorumView(), script), "quorum-state");
-        assertThat(election.text()).isEqualTo("no active controller: election in progress");
-        assertThat(election.state()).isEqualTo("ELECTION");
-
-        script.controller(1, 1);
-        script.emit(role(script, 2, QuorumRole.FOLLOWER, 1));
-        script.emit(new Event.BrokerFencingChanged(1, script.nowMs(), 2, 1, true, false));
-        script.end(3, Event.Ending.KILLED);
-        Drawing drawing = draw(new QuorumView(), script);
-        assertThat(element(drawing, "quorum-state").state()).isEqualTo("WELL");
-        assertThat(element(drawing, "voter-1").state()).isEqualTo("LEADER");
-        assertThat(element(drawing, "voter-1").text()).startsWith("broker 1 LEADER ");
-        assertThat(element(drawing, "voter-2").state()).isEqualTo("FOLLOWER");
-        assertThat(element(drawing, "voter-2").text()).startsWith("broker 2 fenced FOLLOWER ");
-        assertThat(element(drawing, "voter-3").state()).isEqualTo("DOWN");
-    }
-
-    private static Event role(ClusterScript script, int node, QuorumRole role, int leader) {
-        return new Event.QuorumRoleTaken(node, script.nowMs(), 1, role, leader, Reason.NONE);
     }
 }

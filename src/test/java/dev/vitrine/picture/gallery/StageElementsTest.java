@@ -3,16 +3,20 @@ package dev.vitrine.picture.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
+import dev.vitrine.picture.details.charts.ChartsPicture;
+import dev.vitrine.picture.details.groups.OwnersPicture;
+import dev.vitrine.picture.details.ledger.LedgerPicture;
+import dev.vitrine.picture.details.logs.ReplicasPicture;
+import dev.vitrine.picture.details.transactions.TransactionsPicture;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.Palette;
 import dev.vitrine.picture.shapes.Shape;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.view.View;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,11 +49,16 @@ class StageElementsTest {
         {900, 130}, {1_000, 240}, {1_400, 360}, {1_900, 300}, {2_400, 700}
     };
 
-    /// What is no view and not the stage has the size of its place.
+    /// From the narrowest side panel to one that fills a window.
+    private static final double[][] PANEL_SIZES = {{316, 300}, {440, 300}, {1_340, 300}};
+
+    /// Everything else has the size of its place.
     private static double[][] sizes(Exhibit exhibit) {
         return switch (exhibit.source().get()) {
             case StageLayout _ -> SIZES;
-            case View _ -> LENS_SIZES;
+            case ChartsPicture _ -> LENS_SIZES;
+            case ReplicasPicture _, OwnersPicture _, LedgerPicture _, TransactionsPicture _ ->
+                    PANEL_SIZES;
             default -> new double[][] {{exhibit.width(), exhibit.height()}};
         };
     }

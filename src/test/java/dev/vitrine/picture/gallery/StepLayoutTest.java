@@ -9,6 +9,8 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
 import dev.vitrine.picture.scene.ChapterNeeds;
@@ -22,9 +24,6 @@ import dev.vitrine.picture.shapes.LayoutFaults;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +48,7 @@ final class StepLayoutTest {
 
     private final ClusterScript script = new ClusterScript();
     private final StageLayout stage = Stages.detailed();
-    private double travelMs = DrawingView.TRAVEL_MS;
+    private double travelMs = DrawingInput.TRAVEL_MS;
 
     StepLayoutTest() {
         script.nodes(3);

@@ -6,6 +6,7 @@ import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.frames.topics.FlowLayout;
 import dev.vitrine.picture.frames.topics.TestOverlay;
 import dev.vitrine.picture.shapes.Box;
@@ -13,7 +14,6 @@ import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.LayoutFaults;
 import dev.vitrine.picture.shapes.Shape;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

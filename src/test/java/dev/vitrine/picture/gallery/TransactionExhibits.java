@@ -3,14 +3,14 @@ package dev.vitrine.picture.gallery;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Reason;
 import dev.vitrine.engine.event.TransactionState;
-import dev.vitrine.ui.view.transactions.TransactionsView;
+import dev.vitrine.picture.details.transactions.TransactionsPicture;
 
 import java.util.List;
 import java.util.Map;
 
 /// Transactional ids and their transactions.
 final class TransactionExhibits {
-    private static final double WIDTH = 1_240;
+    private static final double WIDTH = 440;
     private static final double HEIGHT = 420;
     private static final Map<String, List<Integer>> NONE = Map.of();
 
@@ -27,7 +27,7 @@ final class TransactionExhibits {
 
     private Exhibit exhibit(String name, String words) {
         return Exhibit.of(
-                () -> new TransactionsView(() -> ClusterScript.START_MS),
+                () -> new TransactionsPicture(() -> ClusterScript.START_MS),
                 name,
                 words,
                 script,

@@ -7,10 +7,17 @@ import dev.vitrine.cluster.workload.ledger.RecordId;
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.engine.event.Event.LogTransaction;
 import dev.vitrine.engine.event.TopicPartition;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.ClusterCounts;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
+import dev.vitrine.picture.details.logs.LogListing;
+import dev.vitrine.picture.details.logs.LogPort;
+import dev.vitrine.picture.details.logs.RecordFateText;
+import dev.vitrine.picture.details.logs.ReplicasPicture;
+import dev.vitrine.picture.details.logs.StageRecords;
 import dev.vitrine.picture.scene.ZoomLevel;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingSource;
@@ -20,14 +27,7 @@ import dev.vitrine.run.LogRange;
 import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordRow;
 import dev.vitrine.run.RecordRow.Control;
-import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.model.ClusterStatus;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.view.logs.CompactLogsView;
-import dev.vitrine.ui.view.logs.LogPort;
-import dev.vitrine.ui.view.logs.LogsView;
-import dev.vitrine.ui.view.logs.RecordFateText;
-import dev.vitrine.ui.view.logs.StageRecords;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +37,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.LongStream;
 
 /// A log with an aborted, a committed and an open transaction, and a record without one; and the
 /// internal topics that transactions bring.
@@ -114,11 +113,13 @@ final class TransactionRecordsTest {
 
     @Test
     void logsCallOnlyCommittedRecordsCommitted() {
-        Drawing drawing = draw(Fx.on(() -> new LogsView(new Logs(), ZoneOffset.UTC)));
-        assertThat(
-                        LongStream.range(0, ROWS.size())
-                                .mapToObj(offset -> element(drawing, "record-" + offset).tip())
-                                .map(tip -> tip.lines().findFirst().orElseThrow()))
+        Drawing drawing = draw(new ReplicasPicture(new Logs(), ZoneOffset.UTC, () -> {}));
+        Snapshot now = script.snapshot();
+        LogListing log =
+                new LogListing(
+                        new Logs(), new RecordFateText(new Logs(), ZoneOffset.UTC), () -> {});
+        assertThat(log.page(now, now.partition("pay", 0), -1).entries().reversed())
+                .extracting(each -> "Offset " + each.place().offset() + ", " + each.fate())
                 .containsExactly(
                         "Offset 0, aborted",
                         "Offset 1, abort marker",
@@ -159,10 +160,15 @@ final class TransactionRecordsTest {
     }
 
     @Test
-    void inspectorShowsAbortedAndOpenRecords() {
-        Drawing drawing = draw(new CompactLogsView(new Logs(), () -> {}));
-        assertThat(looks(drawing, element(drawing, "log-1")))
-                .contains(Shape.Look.HATCHED, Shape.Look.BARRED);
+    void detailsShowAbortedAndOpenRecords() {
+        Drawing drawing = draw(new ReplicasPicture(new Logs(), ZoneOffset.UTC, () -> {}));
+        assertThat(looks(drawing, element(drawing, "log-1"))).contains(Shape.Look.HATCHED);
+        assertThat(drawing.shapes())
+                .as("a large cell of an open transaction has a dashed frame")
+                .filteredOn(
+                        each -> each instanceof Shape.Plate it && it.dash() == Shape.Dash.DASHED)
+                .extracting(each -> ((Shape.Plate) each).box())
+                .contains(element(drawing, "cell-1-4").bounds().inset(-1));
     }
 
     @Test

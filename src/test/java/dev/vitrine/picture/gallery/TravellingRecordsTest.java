@@ -9,9 +9,12 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.PlayedStage;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.Stages;
+import dev.vitrine.picture.details.logs.StageRecords;
 import dev.vitrine.picture.motion.timing.RecordFlow;
 import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.shapes.Box;
@@ -22,10 +25,6 @@ import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.view.logs.StageRecords;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -334,7 +333,7 @@ final class TravellingRecordsTest {
                         snapshot.atMs(),
                         1_150,
                         440,
-                        DrawingView.TRAVEL_MS,
+                        DrawingInput.TRAVEL_MS,
                         null,
                         RecordHighlight.NONE,
                         List.of(),

@@ -2,13 +2,12 @@ package dev.vitrine.picture.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.RecordHighlight;
 import dev.vitrine.picture.shapes.Shape;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 
@@ -86,7 +85,7 @@ final class WaitingStageTest {
                         moment.nowMs(),
                         turn.width(),
                         turn.height(),
-                        DrawingView.TRAVEL_MS,
+                        DrawingInput.TRAVEL_MS,
                         null,
                         RecordHighlight.NONE,
                         List.of(),

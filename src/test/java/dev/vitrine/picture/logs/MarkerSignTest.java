@@ -2,6 +2,7 @@ package dev.vitrine.picture.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.paint.FontMeasure;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.DrawingBuilder;
@@ -9,7 +10,6 @@ import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.FontMeasure;
 
 import org.junit.jupiter.api.Test;
 

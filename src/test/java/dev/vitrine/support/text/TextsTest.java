@@ -43,7 +43,7 @@ final class TextsTest {
                     "SvgCells",
                     "WebPage",
                     "Html",
-                    "MermaidSequence",
+                    "SequenceText",
                     "HeadlessDrawing",
                     "ReferencedElements",
                     "UndrawnRecords",
@@ -76,6 +76,9 @@ final class TextsTest {
     @ValueSource(
             strings = {
                 "picture",
+                "paint",
+                "presenter",
+                "export",
                 "ui",
                 "run/LogReadText.java",
                 "run/RecordRow.java",
@@ -107,6 +110,9 @@ final class TextsTest {
                         "cli",
                         "classroom/handin",
                         "picture",
+                        "paint",
+                        "presenter",
+                        "export",
                         "ui",
                         "run",
                         "cluster/watch")) {

@@ -7,6 +7,8 @@ import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.CardPicture;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
@@ -17,8 +19,6 @@ import dev.vitrine.ui.Recordings;
 import dev.vitrine.ui.course.CardPictures;
 import dev.vitrine.ui.course.CardRecorder;
 import dev.vitrine.ui.course.StageRecordings;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

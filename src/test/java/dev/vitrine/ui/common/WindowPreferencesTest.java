@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Released;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.picture.scene.ZoomLevel;
-import dev.vitrine.ui.model.Catalogue.Progress;
+import dev.vitrine.presenter.Catalogue.Progress;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -10,11 +10,11 @@ import dev.vitrine.lesson.expression.Conditions;
 import dev.vitrine.lesson.expression.Function;
 import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.Shape;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

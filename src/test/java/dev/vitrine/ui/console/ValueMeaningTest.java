@@ -15,6 +15,8 @@ import dev.vitrine.picture.scene.StageOptions;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.DrawnElement.Role;
+import dev.vitrine.presenter.ValueMarks;
+import dev.vitrine.presenter.ValueMeaning;
 
 import org.junit.jupiter.api.Test;
 

@@ -10,8 +10,8 @@ import dev.vitrine.lesson.expression.ParsedExpression;
 import dev.vitrine.lesson.expression.Value;
 import dev.vitrine.lesson.file.AnswerSheet;
 import dev.vitrine.lesson.file.LessonLibrary;
-import dev.vitrine.ui.model.Ending;
-import dev.vitrine.ui.model.Ending.Missed;
+import dev.vitrine.presenter.Ending;
+import dev.vitrine.presenter.Ending.Missed;
 
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonReader;
-import dev.vitrine.ui.model.Catalogue.Progress;
+import dev.vitrine.presenter.Catalogue.Progress;
 
 import org.junit.jupiter.api.Test;
 

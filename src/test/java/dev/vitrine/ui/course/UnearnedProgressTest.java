@@ -3,13 +3,13 @@ package dev.vitrine.ui.course;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.presenter.Catalogue;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.common.Notifications;
 import dev.vitrine.ui.common.StudentWork;
 import dev.vitrine.ui.common.WindowPreferences;
-import dev.vitrine.ui.model.Catalogue;
-import dev.vitrine.ui.model.LessonModel;
 
 import javafx.scene.layout.Pane;
 

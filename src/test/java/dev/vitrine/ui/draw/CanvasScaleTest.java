@@ -2,6 +2,8 @@ package dev.vitrine.ui.draw;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.paint.DrawingCanvas;
+import dev.vitrine.paint.FontMeasure;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.ui.Fx;
 

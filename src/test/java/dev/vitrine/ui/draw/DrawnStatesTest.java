@@ -2,13 +2,15 @@ package dev.vitrine.ui.draw;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Painter;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.Paint;
 import dev.vitrine.picture.shapes.Shape;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.canvas.Canvas;
 import javafx.scene.image.WritableImage;

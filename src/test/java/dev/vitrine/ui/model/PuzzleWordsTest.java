@@ -6,6 +6,7 @@ import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Term;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.picture.scene.StageOptions;
+import dev.vitrine.presenter.SettingText;
 
 import org.junit.jupiter.api.Test;
 

@@ -9,9 +9,9 @@ import dev.vitrine.engine.event.TopicPartition;
 import dev.vitrine.model.projection.Projector;
 import dev.vitrine.model.projection.snapshot.ReplicaViews;
 import dev.vitrine.model.projection.snapshot.Snapshot;
-import dev.vitrine.model.projection.snapshot.Snapshot.ActivityLine;
 import dev.vitrine.model.projection.snapshot.Snapshot.ReplicaView;
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.picture.details.logs.Divergence;
 import dev.vitrine.picture.gallery.Exhibit;
 import dev.vitrine.picture.gallery.Exhibits;
 import dev.vitrine.picture.shapes.NumberFormats;
@@ -45,7 +45,7 @@ final class WindowModelTest {
         Exhibit broken =
                 Fx.on(() ->
                         Exhibits.all().stream()
-                                .filter(each -> each.fullName().equals("checks-violated"))
+                                .filter(each -> each.fullName().equals("metrics-violated"))
                                 .findFirst()
                                 .orElseThrow());
         assertThat(ClusterStatus.of(broken.snapshot()).violated().text())
@@ -297,43 +297,11 @@ final class WindowModelTest {
     }
 
     @Test
-    void storyIsNewestFirstAndFiltered() {
-        WindowModel model = Canned.showing("healthy");
-        ActivityLines story = model.activity();
-        int before = story.shown().size();
-        model.show(Canned.exhibit("failed-over").snapshot(), 0);
-        assertThat(story.shown()).hasSizeGreaterThan(before);
-        List<Long> order = story.shown().stream().map(ActivityLine::seq).toList();
-        assertThat(order).isSortedAccordingTo((a, b) -> Long.compare(b, a)).doesNotHaveDuplicates();
-        assertThat(story.time(story.shown().getLast())).isEqualTo("00:00.000");
-
-        story.textProperty().set("ORDERS-1");
-        assertThat(story.shown()).isNotEmpty();
-        assertThat(story.shown()).allMatch(line -> line.text().contains("orders-1"));
-        story.textProperty().set("");
-        story.troubleOnlyProperty().set(true);
-        assertThat(story.shown()).isNotEmpty();
-        assertThat(story.shown())
-                .allMatch(line ->
-                        line.severity() == Snapshot.Severity.BAD
-                                || line.severity() == Snapshot.Severity.WARNING);
-    }
-
-    @Test
-    void anotherClusterBeginsAnotherStory() {
+    void anotherClusterBeginsWithoutAHeadline() {
         WindowModel model = Canned.showing("failed-over");
         model.begin(Map.of());
-        assertThat(model.activity().shown()).isEmpty();
-        assertThat(model.headlineProperty().get()).isEqualTo(ClusterStatus.of(Snapshot.EMPTY));
-    }
 
-    @Test
-    void theStoryOfAnotherRunIsNotMixedWithThatOfTheOneBefore() {
-        WindowModel model = Canned.showing("empty");
-        Snapshot other = Canned.exhibit("failed-over").snapshot();
-        assertThat(other.activity()).hasSizeGreaterThan(model.activity().shown().size());
-        model.show(other, 0);
-        assertThat(model.activity().shown()).isEqualTo(other.activity().reversed());
+        assertThat(model.headlineProperty().get()).isEqualTo(ClusterStatus.of(Snapshot.EMPTY));
     }
 
     @Test

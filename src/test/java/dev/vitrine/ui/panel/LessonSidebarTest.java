@@ -3,18 +3,18 @@ package dev.vitrine.ui.panel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.model.projection.snapshot.Subject;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.picture.words.ShownQuestion.Choice;
+import dev.vitrine.presenter.LessonModel;
+import dev.vitrine.presenter.LessonModel.Check;
+import dev.vitrine.presenter.LessonModel.Prompt;
+import dev.vitrine.presenter.LessonModel.Verdict;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lesson.LessonSidebar;
 import dev.vitrine.ui.lesson.LessonStyles;
 import dev.vitrine.ui.lesson.LessonView;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.model.LessonModel.Check;
-import dev.vitrine.ui.model.LessonModel.Prompt;
-import dev.vitrine.ui.model.LessonModel.Verdict;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.Theme;
+import dev.vitrine.presenter.ReferenceModel;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.glossary.LinkedText;
 import dev.vitrine.ui.lesson.LessonStyles;
-import dev.vitrine.ui.model.ReferenceModel;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
@@ -106,7 +106,7 @@ final class NewsBarTest {
 
     private void open() {
         // No test presses a button of the row, so it needs no playback.
-        phases = new PhaseRow("phases", null, () -> {});
+        phases = new PhaseRow("phases", null, () -> {}, () -> {});
         bar = new NewsBar(new RecordedActions(), phases);
         frame = new BorderPane();
         frame.setBottom(new VBox(bar));

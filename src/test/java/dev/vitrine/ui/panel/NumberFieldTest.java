@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.Projector;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.ui.Fx;
 import dev.vitrine.ui.model.Forms;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.Node;
 import javafx.scene.Scene;

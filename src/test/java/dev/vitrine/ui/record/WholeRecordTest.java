@@ -5,12 +5,12 @@ import static dev.vitrine.run.RecordedLogs.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.picture.details.logs.LogPort;
+import dev.vitrine.picture.details.logs.RecordFateText;
 import dev.vitrine.picture.words.TransactionPart;
 import dev.vitrine.run.RecordPlace;
 import dev.vitrine.run.RecordQuery;
 import dev.vitrine.run.RecordedLogs;
-import dev.vitrine.ui.view.logs.LogPort;
-import dev.vitrine.ui.view.logs.RecordFateText;
 
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;

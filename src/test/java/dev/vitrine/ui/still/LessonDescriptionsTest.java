@@ -3,19 +3,19 @@ package dev.vitrine.ui.still;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StoredLesson.Source;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.paint.Theme;
+import dev.vitrine.picture.details.logs.StillRecords;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.support.text.BackToEnglish;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.run.StillRecords;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StoredLesson.Source;
 import dev.vitrine.ui.still.LessonScreenshots.Format;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.scene.AccessibleAttribute;
 

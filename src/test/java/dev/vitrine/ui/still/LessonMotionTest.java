@@ -3,16 +3,16 @@ package dev.vitrine.ui.still;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StoredLesson.Source;
+import dev.vitrine.export.web.PageFormat;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.picture.DrawingFile;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StoredLesson.Source;
-import dev.vitrine.ui.web.PageFormat;
 
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;

@@ -4,22 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 // `target/pages`.
 
 import dev.vitrine.Sweep;
+import dev.vitrine.export.handout.Sheet;
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StoredLesson.Source;
+import dev.vitrine.export.web.Browser;
+import dev.vitrine.export.web.CourseLinks;
+import dev.vitrine.export.web.PageFile;
+import dev.vitrine.export.web.PageFormat;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.handout.Sheet;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StoredLesson.Source;
-import dev.vitrine.ui.theme.Theme;
-import dev.vitrine.ui.web.Browser;
-import dev.vitrine.ui.web.CourseLinks;
-import dev.vitrine.ui.web.PageFile;
-import dev.vitrine.ui.web.PageFormat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,22 +1,22 @@
 package dev.vitrine.ui.still;
 
+import dev.vitrine.export.slide.LiveLesson;
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StoredLesson.Source;
 import dev.vitrine.lesson.CodePage;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.Reference;
 import dev.vitrine.lesson.Sign;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.lesson.file.LessonReader;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.paint.Picture;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.scene.ReferencedElements;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.picture.shapes.SignMeaning;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.draw.Picture;
-import dev.vitrine.ui.slide.LiveLesson;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StoredLesson.Source;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;

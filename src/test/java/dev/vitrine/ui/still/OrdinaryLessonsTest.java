@@ -2,11 +2,11 @@ package dev.vitrine.ui.still;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StoredLesson.Source;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StoredLesson.Source;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

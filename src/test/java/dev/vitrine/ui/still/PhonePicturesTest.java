@@ -3,16 +3,16 @@ package dev.vitrine.ui.still;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StoredLesson.Source;
+import dev.vitrine.export.web.PageFormat;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.support.text.Language;
 import dev.vitrine.support.text.Texts;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StoredLesson.Source;
-import dev.vitrine.ui.web.PageFormat;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;

@@ -3,10 +3,10 @@ package dev.vitrine.ui.still;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.cluster.recording.RecordingFile;
+import dev.vitrine.export.slide.LiveLesson;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.run.player.Audience;
-import dev.vitrine.ui.slide.LiveLesson;
 
 import java.nio.file.Path;
 

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.Sweep;
 import dev.vitrine.cluster.live.time.DilatableClock;
+import dev.vitrine.export.slide.LiveLesson;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.Await;
-import dev.vitrine.ui.draw.HeadlessDrawing;
-import dev.vitrine.ui.slide.LiveLesson;
-import dev.vitrine.ui.theme.Theme;
 
 import javafx.application.Platform;
 

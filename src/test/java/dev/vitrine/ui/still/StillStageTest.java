@@ -2,19 +2,19 @@ package dev.vitrine.ui.still;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.export.slide.PlayedLesson;
+import dev.vitrine.export.slide.StoredLesson.Source;
 import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Drawing;
+import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.draw.HeadlessDrawing;
 import dev.vitrine.ui.lesson.SmallScreen;
-import dev.vitrine.ui.model.LessonModel;
-import dev.vitrine.ui.slide.PlayedLesson;
-import dev.vitrine.ui.slide.StoredLesson.Source;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,7 @@
 package dev.vitrine.model.projection.fold;
 
 import dev.vitrine.model.projection.snapshot.Copyable;
-import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot.Message;
-import dev.vitrine.model.projection.snapshot.Snapshot.RequestOutcome;
 import dev.vitrine.model.projection.snapshot.SnapshotLimits;
 import dev.vitrine.model.projection.snapshot.Timeline.Beats;
 
@@ -35,21 +33,6 @@ final class HeartbeatFold implements Copyable {
             this.fromNode = fromNode;
             this.fromMs = fromMs;
         }
-    }
-
-    static boolean isBeat(Message message) {
-        return message.outcome() == RequestOutcome.ANSWERED
-                && !message.isError()
-                && switch (RequestApi.of(message.api())) {
-                    case HEARTBEAT,
-                            CONSUMER_GROUP_HEARTBEAT,
-                            SHARE_GROUP_HEARTBEAT,
-                            STREAMS_GROUP_HEARTBEAT,
-                            BROKER_HEARTBEAT ->
-                            true;
-                    case FETCH -> message.recordBytes() == 0;
-                    default -> false;
-                };
     }
 
     void add(Message beat) {

@@ -138,7 +138,7 @@ public final class MessagesFold implements Copyable {
         cell.lane.view = null;
         if (ended.isError()) {
             flow.failed(ended.to(), atMs);
-        } else if (HeartbeatFold.isBeat(ended)) {
+        } else if (ended.isBeat()) {
             freshBeats.addLast(cell);
             if (freshBeats.size() > FRESH_BEATS_MAX) {
                 freshBeats.removeFirst();

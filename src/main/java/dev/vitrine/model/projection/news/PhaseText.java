@@ -125,7 +125,8 @@ public record PhaseText(Message text, Message more, Message aside) {
         return new PhaseText(said.text, joined(said.more, whyNoArrows(episode, now)), said.aside);
     }
 
-    private static Message whyNoArrows(Episode episode, Snapshot now) {
+    /// Empty for an episode that has its messages.
+    public static Message whyNoArrows(Episode episode, Snapshot now) {
         if (now.isWatched()) {
             return Message.of("Vitrine only watches this cluster, and does not see its messages.");
         }

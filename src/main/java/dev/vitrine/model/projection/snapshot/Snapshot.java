@@ -874,6 +874,22 @@ public record Snapshot(
                             && !error.equals(Event.ResponseSent.NO_ERROR));
         }
 
+        /// Whether it is a heartbeat or an empty fetch that got its usual answer.
+        public boolean isBeat() {
+            return outcome == RequestOutcome.ANSWERED
+                    && !isError()
+                    && switch (RequestApi.of(api)) {
+                        case HEARTBEAT,
+                                CONSUMER_GROUP_HEARTBEAT,
+                                SHARE_GROUP_HEARTBEAT,
+                                STREAMS_GROUP_HEARTBEAT,
+                                BROKER_HEARTBEAT ->
+                                true;
+                        case FETCH -> recordBytes == 0;
+                        default -> false;
+                    };
+        }
+
         /// Whether a broker has answered a Produce request with an error. `CONCURRENT_TRANSACTIONS`
         /// counts only if it was injected, because it just means that the previous transaction is
         /// still ending.

@@ -62,7 +62,9 @@ record MarkShapes(DrawingBuilder drawing, Placer placer, Box stage) {
                 TextStyle.NAME,
                 Paint.of(isFilled ? Colour.CARD : colour),
                 fill);
-        element(id, text, box);
+        drawing.add(
+                new DrawnElement("episode-" + id, DrawnElement.Role.SIGN, text, "", "", box)
+                        .with(new MessageLabel()));
     }
 
     Box pillAt(Point at, String text) {

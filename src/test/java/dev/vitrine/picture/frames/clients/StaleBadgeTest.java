@@ -2,15 +2,14 @@ package dev.vitrine.picture.frames.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.gallery.Exhibit;
 import dev.vitrine.picture.gallery.Exhibits;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawingInput;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.Fx;
-import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.draw.FontMeasure;
-import dev.vitrine.ui.theme.Theme;
 
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +31,7 @@ class StaleBadgeTest {
                                         exhibit.nowMs() + laterMs,
                                         exhibit.width(),
                                         exhibit.height(),
-                                        DrawingView.TRAVEL_MS,
+                                        DrawingInput.TRAVEL_MS,
                                         null,
                                         Theme.DARK.palette()),
                                 new FontMeasure()));

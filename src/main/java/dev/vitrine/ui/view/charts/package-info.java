@@ -1,2 +1,0 @@
-/// The Charts view: metrics over time.
-package dev.vitrine.ui.view.charts;

@@ -1,2 +1,0 @@
-/// The Groups view: which member owned which partition, over time.
-package dev.vitrine.ui.view.groups;

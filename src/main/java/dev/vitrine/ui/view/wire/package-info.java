@@ -1,2 +1,0 @@
-/// The Wire view: one request or response, field by field and byte by byte.
-package dev.vitrine.ui.view.wire;
