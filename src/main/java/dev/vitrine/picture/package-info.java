@@ -7,6 +7,6 @@
 /// 5. `frames`: the three layouts (grid, cards and topics), which compute all bounds
 /// 6. `motion`: the animations above the static picture, and the phases of episodes
 ///
-/// `playback` gives the frames that the stage draws, and `sides` compares two clusters. Decision
-/// 0021 explains the grid.
+/// `playback` gives the frames that the stage draws, and `sides` compares two clusters. `details`
+/// has the charts and the small pictures of the side panel, and `messages` its sequence diagrams.
 package dev.vitrine.picture;

@@ -1,6 +1,5 @@
-/// The drawing of one replica's log. The stage, in free play and in lessons, and the view *Logs*
-/// all use this package. They decide where a log is and which offsets it shows; this package
-/// decides how it looks. It uses no JavaFX.
+/// The drawing of one replica's log. The stage and the side panel decide where a log is and which
+/// offsets it shows. This package decides how it looks.
 ///
 /// Read it in this order:
 ///

@@ -6,7 +6,7 @@
 /// 1. [WindowModel] computes everything from each snapshot.
 /// 2. [Inspector] describes the selected item as an [Inspection], with one class per kind of item,
 ///    such as [PartitionInspector].
-/// 3. [ClusterStatus] has the problems in the top bar, [ActivityLines] the events as text.
-/// 4. [LessonModel] is the content of the lesson view, [Catalogue] the list of lessons.
+/// 3. [GroupTables], [QuorumTables] and [ClusterTables] have the other tables of *Details*.
+/// 4. [ClusterStatus] has the problems in the toolbar.
 /// 5. [Forms] has the values and checks of the forms.
 package dev.vitrine.ui.model;

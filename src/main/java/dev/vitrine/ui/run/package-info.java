@@ -1,9 +1,8 @@
 /// The run that the window shows.
 ///
-/// 1. [RunView] shows one run with its stage, selection and time. Once a frame, its [Pulse] gives
-///    the playback the newest snapshot, and the view draws the playback's frame.
+/// 1. [RunView] shows one run with its stage, selection and time. Its [Pulse] calls it each frame.
 /// 2. [TimeTravel] decides which run is shown, and [Branches] keeps the runs that were forked.
-/// 3. [ShownLogs] and [ShownLedger] read that moment for the views.
+/// 3. [ShownLedger] reads the ledger of the shown moment.
 /// 4. [Session] controls a live run, [SessionSwitch] keeps one at a time, and [CurrentSession] runs
 ///    commands on it, in the order of a [CommandQueue]. [Undo] lists them.
 /// 5. [RunFiles] saves and opens runs.

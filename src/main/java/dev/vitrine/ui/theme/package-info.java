@@ -1,3 +1,3 @@
-/// Colours, fonts and style classes of the window, dark and light. The colours are defined only in
-/// the style sheets beside this package; canvases read them from there as a `Palette`.
+/// What all controls share: style classes ([Styles]), icons ([PanelIcon]), FXML files ([Fxml]) and
+/// texts that follow the language ([LiveText]). The colours and fonts are in `paint`.
 package dev.vitrine.ui.theme;
