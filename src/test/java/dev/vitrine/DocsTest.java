@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vitrine.cli.VitrineCommand;
 import dev.vitrine.model.fault.Fault;
+import dev.vitrine.ui.side.SideTab;
 
 import org.junit.jupiter.api.Test;
 
@@ -51,13 +52,9 @@ class DocsTest {
     }
 
     @Test
-    void manualHasASectionForEachView() throws IOException {
-        List<String> titles = new ArrayList<>();
-        for (String file : files(SOURCES.resolve("ui/view"), "View.java")) {
-            titles.addAll(firstOfEachMatch(file, "title\\(\\) \\{[^\"]*\"([^\"]+)"));
-        }
-        assertThat(titles).contains("Timeline", "Why?");
-        assertThat(firstOfEachMatch(MANUAL, "(?m)^### (.+)")).containsAll(titles);
+    void manualNamesEachTabOfTheSidePanel() throws IOException {
+        assertThat(firstOfEachMatch(MANUAL, "\\*([A-Z][a-z]+)\\*"))
+                .containsAll(Stream.of(SideTab.values()).map(SideTab::title).toList());
     }
 
     @Test

@@ -169,6 +169,7 @@ final class TextsAreNotReadBackTest {
                     Map.entry("ui.model.Naming", "what a person types"),
                     Map.entry("picture.words.OutsideClientText", "the value of acks"),
                     Map.entry("ui.model.SettingRows", "what a person searches for"),
+                    Map.entry("presenter.Marks", "the ends of a lesson's sentences"),
                     Map.entry("presenter.SettingText", "the name of a class in a setting"),
                     Map.entry("picture.scene.Addresses", "the port in bootstrap.servers"),
                     Map.entry("picture.frames.parts.CardPart", "words, to break lines"),

@@ -91,6 +91,7 @@ import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.lecture.Lecture;
 import dev.vitrine.ui.lesson.AnswerSaving;
 import dev.vitrine.ui.lesson.LessonSidebar;
+import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.model.StartingPoint;
 import dev.vitrine.ui.model.WindowModel;
 import dev.vitrine.ui.page.Comparisons;
@@ -474,7 +475,7 @@ public final class VitrineWindow implements AutoCloseable {
                 .subscribe(width ->
                         view.setNarrow(
                                 width.doubleValue() > 0
-                                        && width.doubleValue() < ScaledRoot.WIDE_FROM));
+                                        && width.doubleValue() < LessonView.WIDE_FROM));
         StageLight light = new StageLight(view.stage(), regions.stagePlace());
         tabs.console().setOnPoint(light::show);
         lesson.references().pointedProperty().subscribe(light::show);

@@ -1,6 +1,5 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.cluster.tools.OwnJava;
 import dev.vitrine.engine.env.Clock;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
@@ -8,6 +7,7 @@ import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.support.memory.GarbageWatch;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.course.StartOptions;
+import dev.vitrine.ui.side.Place;
 
 import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
@@ -28,7 +28,8 @@ import java.util.concurrent.CompletableFuture;
 /// The window with nine real brokers under an [OutsideLoad]. After the load has run for some time,
 /// keys select broker 5 and kill it.
 ///
-/// The system property `busy` has the number of partitions, and the seconds before the kill.
+/// The system property `busy` has the number of partitions, the seconds before the kill, and
+/// optionally the tab of the side panel that is open.
 final class BusyBench {
     private static final int BROKERS = 9;
     private static final int KILLED = 5;
@@ -59,6 +60,9 @@ final class BusyBench {
                                 new VitrineWindow(options, WindowPreferences.none(), lessons)))) {
             Await.until("the cluster runs", () -> open.window().session() != null);
             open.session().awaitReady();
+            if (words.length > 2) {
+                open.side().show(Place.named(words[2]).orElseThrow());
+            }
             new BusyBench(open).run(words[0], Long.parseLong(words[1]));
         }
         System.exit(0);
@@ -68,17 +72,7 @@ final class BusyBench {
         System.out.printf(
                 "%d brokers, %s partitions, %d consumers, %d records a second%n",
                 BROKERS, partitions, OutsideLoad.CONSUMERS, OutsideLoad.RECORDS_PER_SECOND);
-        List<String> command =
-                OwnJava.command(
-                        List.of("-Dorg.slf4j.simpleLogger.log.org.apache.kafka=error"),
-                        OutsideLoad.class,
-                        open.session().cluster().bootstrap(),
-                        partitions);
-        Process clients =
-                new ProcessBuilder(command)
-                        .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        Process clients = OutsideLoad.start(open.session().cluster().bootstrap(), partitions);
         try {
             Platform.runLater(meter::start);
             for (long done = 0; done < seconds; done += REPORT_EVERY_S) {

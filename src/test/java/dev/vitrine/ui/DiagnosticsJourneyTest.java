@@ -46,7 +46,7 @@ final class DiagnosticsJourneyTest {
 
             open.click("#side-history");
             open.click("#story-filter").write("orders-1 is led by");
-            Await.until("the line", () -> !open.side().texts("#story-list").isEmpty());
+            open.side().awaitText("#story-list", "epoch 1");
             open.robot.interact(() -> {
                 ListView<?> story = (ListView<?>) open.node("#story-list");
                 story.requestFocus();

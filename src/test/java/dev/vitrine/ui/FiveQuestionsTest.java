@@ -84,7 +84,7 @@ final class FiveQuestionsTest {
     }
 
     private void compare(String name) throws IOException {
-        open.robot.moveTo(0, 0);
+        Mouse.leave();
         Golden.check(
                 name,
                 Fx.on(() -> {
@@ -200,7 +200,7 @@ final class FiveQuestionsTest {
         side.awaitText("#story-list", "Failover of broker " + dead());
         compare("side-history");
 
-        open.click("#story-filter").write("broker " + dead() + " is killed");
+        open.click("#story-filter").write("was killed");
         Await.until(
                 "one line", () -> ((ListView<?>) open.node("#story-list")).getItems().size() == 1);
         open.click(".v-history-time");
@@ -209,7 +209,7 @@ final class FiveQuestionsTest {
                 History.newestEpisodeOf(new Subject.OfNode(dead()), end).orElseThrow().beganAtMs();
         Await.until("that moment", () -> open.window().model().momentMs() == killedMs);
         open.click("#story-filter").eraseText(20);
-        side.awaitText("#story-list", "is fenced");
+        side.awaitText("#story-list", "fences");
     }
 
     @ParameterizedTest

@@ -87,7 +87,10 @@ final class KeyboardJourneyTest {
         return Fx.on(() -> {
             Node wanted = scene(id);
             Node owner = open.window().scene().getFocusOwner();
-            List<Node> part = RandomInputs.shown(wanted.getParent()).toList();
+            Node side = open.window().side();
+            List<Node> part =
+                    RandomInputs.shown(side.lookup(id) == null ? wanted.getParent() : side)
+                            .toList();
             return part.contains(owner) && part.indexOf(owner) < part.indexOf(wanted);
         });
     }

@@ -45,7 +45,7 @@ final class LanguageTest {
             return true;
         });
 
-        assertThat(german).contains("Netzwerkfehler …", "Was geschah");
+        assertThat(german).contains("Netzwerkfehler …", "Verlauf");
         assertThat(difference(german, germanFromTheStart)).isEmpty();
         Language de = LessonLibrary.shipped("de").phrases();
         assertThat(german.stream().filter(text -> !de.say(text).equals(text)).distinct())

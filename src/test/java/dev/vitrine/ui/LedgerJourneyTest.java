@@ -64,6 +64,7 @@ final class LedgerJourneyTest {
             Await.until("frames on the dead broker's lane", () -> frames(stage(), old) == 5);
 
             picture = "replicas";
+            open.side().widen();
             open.side().show(Place.REPLICAS);
             Await.until("the replicas with frames", () -> frames(lens()) == 5);
             List<DrawnElement> cells =

@@ -26,6 +26,7 @@ final class LogsJourneyTest {
     @BeforeAll
     static void opens() {
         open = OpenWindow.ofThreeBrokers();
+        open.side().widen();
         open.session().create(new Forms.Topic("orders", 1, 3, 1));
         Await.until("orders on the stage", () -> open.hasElement("replica-orders-0@3"));
         open.session().start(new Forms.Producer("checkout", "orders", "all", 0, "k3, k7", 0));

@@ -69,10 +69,11 @@ final class MadeUpLanguageTest {
     /// Settings, constants, ids and API names, and words that are cut off.
     private static final Pattern IDENTIFIER = Pattern.compile(".*([\\d._=…]|[a-z][A-Z]).*");
 
-    /// Units, names of products, of metrics and of the timings, and values of settings.
+    /// Units, names of products, of languages, of metrics and of the timings, and values of
+    /// settings.
     private static final String UNIVERSAL =
             "ms req svg vitrine apache-kafka-java records-lag-max client-id classroom true false on"
-                    + " off  all delete producer classic range cooperative-sticky";
+                    + " off  all delete producer classic range cooperative-sticky english xx";
 
     @TempDir Path folder;
 
@@ -143,8 +144,10 @@ final class MadeUpLanguageTest {
             });
             texts.addAll(look(open));
         }
-        open.click("#tab-console");
+        open.click("#tab-charts");
         texts.addAll(look(open));
+        open.click("#tab-console");
+        look(open).stream().filter(text -> !text.startsWith("kafka-")).forEach(texts::add);
     }
 
     private static List<String> look(OpenWindow open) {

@@ -1,6 +1,7 @@
 package dev.vitrine.ui;
 
 import javafx.geometry.Point2D;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
@@ -19,6 +20,7 @@ final class Mouse {
     private static final int APPROACHES_MAX = 10;
 
     private static final double ASIDE = 48;
+    private static final double ASIDE_IN_MENU = 16;
 
     /// A new robot of the headless platform does not know where the mouse is.
     private static Point2D lastClick = Point2D.ZERO;
@@ -32,9 +34,7 @@ final class Mouse {
         for (int i = 0; i < APPROACHES_MAX; i++) {
             Await.until(what + " to click", () -> target.get().isPresent());
             // The mouse comes from elsewhere, or two clicks on one button would be a double click.
-            moveTo(() ->
-                    target.get()
-                            .map(at -> at.add(isInWindow(at.add(ASIDE, 0)) ? ASIDE : -ASIDE, 0)));
+            moveTo(() -> target.get().map(Mouse::aside));
             moveTo(target);
             if (Fx.on(() -> target.get().map(Mouse::clickAt).isPresent())) {
                 WaitForAsyncUtils.waitForFxEvents();
@@ -44,9 +44,24 @@ final class Mouse {
         throw new AssertionError(what + " vanished before each click; " + Evidence.save(what));
     }
 
+    /// In a menu the mouse stays on the item. Another item would close the submenu.
+    private static Point2D aside(Point2D at) {
+        boolean isInMenu = Window.getWindows().stream().anyMatch(ContextMenu.class::isInstance);
+        double distance = isInMenu ? ASIDE_IN_MENU : ASIDE;
+        return at.add(isInWindow(at.add(distance, 0)) ? distance : -distance, 0);
+    }
+
     private static boolean isInWindow(Point2D at) {
         return Window.getWindows().stream()
                 .anyMatch(each -> at.getX() < each.getX() + each.getWidth());
+    }
+
+    /// Moves the mouse to the corner of the first window, so that no control shows its hover.
+    static void leave() {
+        moveTo(() ->
+                Window.getWindows().stream()
+                        .findFirst()
+                        .map(each -> each.getScene().getRoot().localToScreen(1, 1)));
     }
 
     /// Clicks where the mouse is, as an impatient user does.
@@ -64,7 +79,7 @@ final class Mouse {
         Await.until("the next frame", () -> true);
     }
 
-    private static Point2D clickAt(Point2D at) {
+    static Point2D clickAt(Point2D at) {
         hideTooltips();
         Robot robot = new Robot();
         robot.mouseMove(at);

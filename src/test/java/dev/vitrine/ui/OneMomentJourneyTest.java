@@ -9,6 +9,7 @@ import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.shapes.DrawnElement;
 import dev.vitrine.ui.common.WindowPreferences;
+import dev.vitrine.ui.side.Place;
 
 import javafx.scene.Parent;
 import javafx.scene.text.Text;
@@ -54,6 +55,7 @@ final class OneMomentJourneyTest {
                             Stream.of("cook1", "cook2")
                                     .map(window.shown()::client)
                                     .allMatch(each -> each != null && read(each) > 1));
+            open.side().show(Place.DETAILS);
             Fx.on(() -> {
                 window.model().selectionProperty().set(new Subject.OfClient("shop"));
                 window.scene().addPreLayoutPulseListener(() -> compare(window));

@@ -1,5 +1,7 @@
 package dev.vitrine.ui;
 
+import dev.vitrine.cluster.tools.OwnJava;
+
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -31,6 +33,15 @@ final class OutsideLoad {
     private final AtomicLong read = new AtomicLong();
 
     private OutsideLoad() {}
+
+    static Process start(String bootstrap, String partitions) throws IOException {
+        List<String> options = List.of("-Dorg.slf4j.simpleLogger.log.org.apache.kafka=error");
+        return new ProcessBuilder(
+                        OwnJava.command(options, OutsideLoad.class, bootstrap, partitions))
+                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+    }
 
     public static void main(String[] args)
             throws InterruptedException, ExecutionException, IOException {

@@ -99,9 +99,10 @@ final class PastJourneyTest {
 
     /// @return the keys of the first six records
     private List<String> readsNow() {
+        open.side().widen();
         open.side().show(Place.REPLICAS);
         Await.until("the records are read", () -> keys().size() == 10);
-        return keys().subList(0, 6);
+        return Fx.on(this::keys).subList(0, 6);
     }
 
     private void goesTo(long ms) {

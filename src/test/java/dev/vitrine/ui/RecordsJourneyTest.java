@@ -2,6 +2,8 @@ package dev.vitrine.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.ui.side.Place;
+
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
@@ -36,7 +38,8 @@ final class RecordsJourneyTest {
                 return true;
             });
             Await.until("the past", () -> open.window().travel().shown() != null);
-            open.offer("topic-orders", "search");
+            open.side().show(Place.RECORDS);
+            enter(open, "#search-words", "ann");
             awaitText(open, "#search-state", "Found: 1 of 1 record.");
             enter(open, "#search-words", "soup");
             awaitText(open, "#search-state", "Found: 0 of 1 record.");

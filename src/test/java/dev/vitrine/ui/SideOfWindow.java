@@ -46,6 +46,14 @@ record SideOfWindow(OpenWindow open) {
         });
     }
 
+    /// Makes the panel wide enough for twelve records of a log.
+    void widen() {
+        Fx.on(() -> {
+            open.window().tabs().sideWidthProperty().set(560);
+            return true;
+        });
+    }
+
     /// Whether the selection offers an action now.
     boolean offers(String id) {
         return !wayTo(id).isEmpty();

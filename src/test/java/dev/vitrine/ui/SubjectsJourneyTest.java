@@ -10,6 +10,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.MemberView;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.side.Place;
 
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -75,8 +76,8 @@ final class SubjectsJourneyTest {
         Await.until(
                 "its partition",
                 () ->
-                        says("orders-1", "replicas, aligned by offset")
-                                && says("orders-1", "newest records")
+                        says("orders-1", "high watermark")
+                                && open.side().drawing("replicas").element("log-2") != null
                                 && hasButtons("why"));
     }
 
@@ -132,6 +133,7 @@ final class SubjectsJourneyTest {
 
     private static void change(String setting, String value, Owner owner) {
         String id = "#setting-" + setting.replace('.', '-');
+        open.side().show(Place.SETTINGS);
         open.robot.interact(() -> ((TextField) scene("#settings-filter")).setText(setting));
         Await.until("the setting", () -> open.window().scene().lookup(id) != null);
         open.robot.interact(() -> {

@@ -148,7 +148,10 @@ class WindowFitsTest {
         for (String part :
                 List.of(".v-toolbar", "#metric-strip", "#stage", "#drawer", "#side-panel")) {
             Node node = window.scene().lookup(part);
-            double right = node == null ? 0 : node.localToScene(node.getLayoutBounds()).getMaxX();
+            double right =
+                    node == null || !Menus.isShown(node)
+                            ? 0
+                            : node.localToScene(node.getLayoutBounds()).getMaxX();
             // A row of pixels may be shared with what is beyond.
             if (right > width + 2) {
                 found.add(part + " reaches to " + right);
@@ -356,6 +359,7 @@ class WindowFitsTest {
     void theInspectorShowsEveryReplicaOfAPartitionAsSoonAsItIsSelected() {
         Fx.on(() -> {
             show(1_440, 900, 100, false);
+            window.tabs().askWhy();
             window.model().selectionProperty().set(new Subject.OfPartition("orders", 1));
             CannedWindow.settle(window);
             DrawingView logs = (DrawingView) node("#details-replicas");

@@ -55,7 +55,7 @@ final class WindowParts implements AutoCloseable {
             preferences.open(panel, true);
         }
         preferences.sideTab("details");
-        preferences.sideWidth(340);
+        preferences.sideWidth(380);
         preferences.drawerHeight(160);
         window = new VitrineWindow(options, preferences, library);
         first = null;

@@ -95,7 +95,7 @@ final class WindowSizesJourneyTest {
             resize("a puzzle", "#move-other", "#puzzle MoveButtons .button");
             open.exploreFreely();
             open.click("#side-messages");
-            open.robot.press(KeyCode.SHIFT).type(KeyCode.LEFT).release(KeyCode.SHIFT);
+            open.choose("earlier");
             resize("the past", "#time-live", TIME_BAR, TOP_BAR, "#tab-charts");
         } finally {
             speak(LessonLibrary.ENGLISH);

@@ -265,8 +265,8 @@ public final class TutorialCommands {
                             script);
             case "kafka-dump-log" ->
                     Message.of(
-                            "Vitrine does not bring kafka-dump-log: the view Logs shows the batches"
-                                    + " and records of each replica.");
+                            "Vitrine does not bring kafka-dump-log: the tab Records shows the"
+                                    + " batches and records of each replica.");
             default -> null;
         };
     }

@@ -88,7 +88,7 @@ final class DiagnosisSchema {
                 field(
                         "why",
                         new Text(),
-                        "The partition, topic, client, group or broker that Why? explains."),
+                        "The partition, topic, client, group or broker that Details explains."),
                 step.field("varies"),
                 step.field("repeat"),
                 required(

@@ -188,8 +188,8 @@ public final class LessonSchema {
                             new Text(),
                             "Selects a partition, topic, client, group or broker. The lesson view"
                                     + " dims what is neither selected nor highlighted; a single"
-                                    + " client or group keeps its topics bright. The tab and the"
-                                    + " inspector show it. A broker can be an expression."),
+                                    + " client or group keeps its topics bright. The side panel"
+                                    + " shows it. A broker can be an expression."),
                     field(
                             "highlight",
                             new Items(new Text(), 1, ITEMS_MAX),

@@ -1,5 +1,7 @@
 package dev.vitrine.ui.common;
 
+import dev.vitrine.ui.lesson.LessonView;
+
 import javafx.beans.property.ReadOnlyDoubleProperty;
 import javafx.beans.property.ReadOnlyDoubleWrapper;
 import javafx.scene.Group;
@@ -9,13 +11,10 @@ import javafx.scene.transform.Scale;
 
 /// The window's root, which scales the whole content.
 ///
-/// The scale is limited so that the content keeps at least [#WIDE_FROM] by [#HEIGHT_MIN] of its own
-/// pixels. For a projector, the smallest letter is at least a fiftieth of the window's height, as
-/// long as the content keeps [#WIDTH_MIN].
+/// The scale is limited so that the content keeps at least [LessonView#WIDE_FROM] by [#HEIGHT_MIN]
+/// of its own pixels. For a projector, the smallest letter is at least a fiftieth of the window's
+/// height, as long as the content keeps [#WIDTH_MIN].
 public final class ScaledRoot extends Region {
-    /// Below this width the window has its narrow arrangement.
-    public static final double WIDE_FROM = 960;
-
     /// Minimum size of the content, in its own pixels.
     public static final double WIDTH_MIN = 480;
 
@@ -67,7 +66,7 @@ public final class ScaledRoot extends Region {
     }
 
     public static double factor(double wanted, double smallest, double width, double height) {
-        double most = Math.max(1, Math.min(width / WIDE_FROM, height / HEIGHT_MIN));
+        double most = Math.max(1, Math.min(width / LessonView.WIDE_FROM, height / HEIGHT_MIN));
         double needed = smallest > 0 ? height * PROJECTOR_SHARE / smallest : 1;
         return Math.max(Math.min(wanted, most), Math.min(needed, Math.max(1, width / WIDTH_MIN)));
     }

@@ -2,8 +2,8 @@ package dev.vitrine.ui.frame;
 
 import dev.vitrine.picture.words.Link;
 import dev.vitrine.ui.command.Choice;
-import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.console.ConsolePane;
+import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunView;
@@ -31,7 +31,7 @@ public final class ViewTabs {
     /// The widths at which the grid and the lesson view look as usual.
     private static final double GRID_WIDTH = 900;
 
-    private static final double LESSON_WIDTH = ScaledRoot.WIDE_FROM;
+    private static final double LESSON_WIDTH = LessonView.WIDE_FROM;
 
     private final RunView run;
     private final SidePanel side;
@@ -90,7 +90,9 @@ public final class ViewTabs {
     }
 
     private void place() {
-        boolean hadFocus = side.isFocusWithin();
+        if (!isSideOpen() && side.isFocusWithin()) {
+            run.stage().requestFocus();
+        }
         PanelSplit shown = showsLesson.get() ? ofLesson : ofGrid;
         Stream.of(ofGrid, ofLesson)
                 .filter(each -> each != null && !each.equals(shown))
@@ -101,9 +103,6 @@ public final class ViewTabs {
         }
         if (!isSideOpen()) {
             side.closeRecord();
-            if (hadFocus) {
-                run.stage().requestFocus();
-            }
         }
     }
 

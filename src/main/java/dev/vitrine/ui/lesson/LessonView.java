@@ -18,7 +18,6 @@ import dev.vitrine.picture.words.ShownQuestion;
 import dev.vitrine.presenter.Catalogue.Entry;
 import dev.vitrine.presenter.LessonModel;
 import dev.vitrine.presenter.LessonModel.Phase;
-import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.glossary.GlossaryPanel;
@@ -59,6 +58,9 @@ import java.util.stream.Stream;
 /// ‹ Back   answers, or Show that again ───●                the button
 /// ```
 public final class LessonView extends BorderPane {
+    /// Below this width the window has its narrow arrangement.
+    public static final double WIDE_FROM = 960;
+
     /// The minimum height of the middle area, in pixels, for showing both the stage and a second
     /// picture.
     private static final double HEIGHT_FOR_BOTH = 420;
@@ -212,7 +214,7 @@ public final class LessonView extends BorderPane {
     private final VBox pictures = new VBox();
     private final BorderPane inPlaceOfStage = new BorderPane();
     private final BooleanBinding narrow =
-            widthProperty().greaterThan(0).and(widthProperty().lessThan(ScaledRoot.WIDE_FROM));
+            widthProperty().greaterThan(0).and(widthProperty().lessThan(WIDE_FROM));
     private boolean hasPicture;
     private boolean isAlone;
 

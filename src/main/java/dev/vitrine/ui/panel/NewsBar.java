@@ -1,6 +1,5 @@
 package dev.vitrine.ui.panel;
 
-import dev.vitrine.ui.common.ScaledRoot;
 import dev.vitrine.ui.theme.Styles;
 
 import javafx.application.Platform;
@@ -38,6 +37,9 @@ public final class NewsBar extends Region {
 
     /// The buttons of a narrow window have a line of their own.
     private static final double BUTTONS_HEIGHT = 32;
+
+    /// In a narrower bar the buttons stand below the lines. The side panel leaves a wider one.
+    private static final double WIDE_FROM = 880;
 
     /// The space at the left and the right of the lines.
     private static final double GAP = 12;
@@ -189,7 +191,7 @@ public final class NewsBar extends Region {
     }
 
     private static boolean isNarrow(double width) {
-        return width < ScaledRoot.WIDE_FROM;
+        return width < WIDE_FROM;
     }
 
     private static double heightBelowLines(double width) {

@@ -28,6 +28,7 @@ final class ActionRow extends FlowPane {
             List.of(Offer.Page.WHY, Offer.Page.SEARCH, Offer.Page.SETTINGS);
 
     private final OfferSource source;
+    private final Button more = PanelParts.button("");
 
     /// The subject and the texts of the buttons. The buttons are only replaced when these change,
     /// so that they keep the focus.
@@ -37,6 +38,10 @@ final class ActionRow extends FlowPane {
         super(GAP, GAP);
         this.source = source;
         setId("details-actions");
+        more.setId("inspector-more");
+        more.setGraphic(PanelIcon.DOWN.node());
+        more.setContentDisplay(ContentDisplay.RIGHT);
+        getChildren().add(more);
     }
 
     void show(Subject thing) {
@@ -51,11 +56,13 @@ final class ActionRow extends FlowPane {
                 List.of(thing, first.stream().map(Offer::text).toList(), hasMore, Texts.locale());
         if (!wanted.equals(shown)) {
             shown = wanted;
-            getChildren().setAll(first.stream().map(each -> button(thing, each)).toList());
-            if (hasMore) {
-                getChildren().add(more(thing));
-            }
-            PanelParts.show(this, !getChildren().isEmpty());
+            // The button of the menu stays, or its open menu would close.
+            getChildren().retainAll(more);
+            getChildren().addAll(0, first.stream().map(each -> button(thing, each)).toList());
+            more.setText(say("More"));
+            more.setOnAction(_ -> new OfferMenu(source, thing, more).show(more, Side.BOTTOM, 0, 0));
+            PanelParts.show(more, hasMore);
+            PanelParts.show(this, hasMore || !first.isEmpty());
         }
     }
 
@@ -76,14 +83,5 @@ final class ActionRow extends FlowPane {
         tip.getStyleClass().add("v-side-tip");
         button.setTooltip(tip.getText().isEmpty() ? null : tip);
         return button;
-    }
-
-    private Button more(Subject thing) {
-        Button more = PanelParts.button(say("More"));
-        more.setId("inspector-more");
-        more.setGraphic(PanelIcon.DOWN.node());
-        more.setContentDisplay(ContentDisplay.RIGHT);
-        more.setOnAction(_ -> new OfferMenu(source, thing, more).show(more, Side.BOTTOM, 0, 0));
-        return more;
     }
 }

@@ -211,7 +211,10 @@ final class DetailsTab extends ScrollPane implements SidePanel.Content {
     private void show(Inspection inspection) {
         Mentions mentions = new Mentions(sources.moment());
         title.setText(inspection.title());
-        kind.setText(inspection.kind());
+        // A broker and the cluster have their kind in their title.
+        boolean isNamed =
+                sources.selection() != null && !(sources.selection() instanceof Subject.OfNode);
+        kind.setText(isNamed ? inspection.kind() : "");
 
         values.show(inspection.details(), mentions);
         tables.show(inspection.tables(), mentions);

@@ -22,7 +22,9 @@ import dev.vitrine.ui.panel.PanelStyles;
 import dev.vitrine.ui.theme.LiveText;
 import dev.vitrine.ui.theme.Styles;
 
+import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.SimpleIntegerProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -78,6 +80,10 @@ final class FramePane extends VBox {
     private final Label problem = PanelParts.text("", Styles.MUTED);
     private final TreeTableView<DecodedField> tree = new TreeTableView<>();
     private final ListView<Integer> lines = new ListView<>();
+
+    /// Counts the changes of the bytes and of their marks. The cells follow it.
+    private final IntegerProperty markings = new SimpleIntegerProperty();
+
     private final DataTable differences = new DataTable(DIFFERENCES_SEEN, _ -> {});
     private FieldText text = new FieldText(Snapshot.EMPTY);
     private HexRows hex = new HexRows(new byte[0], NARROW_BYTES);
@@ -260,7 +266,7 @@ final class FramePane extends VBox {
     }
 
     private void markBytes() {
-        lines.refresh();
+        markings.set(markings.get() + 1);
         if (!lines.isHover()) {
             marked().ifPresent(
                             field -> lines.scrollTo(Math.max(0, field.from() / hex.perRow() - 1)));
@@ -290,6 +296,10 @@ final class FramePane extends VBox {
     }
 
     private final class HexCell extends ListCell<Integer> {
+        HexCell() {
+            markings.subscribe((_, _) -> updateItem(getItem(), isEmpty()));
+        }
+
         @Override
         protected void updateItem(@Nullable Integer index, boolean empty) {
             super.updateItem(index, empty);

@@ -66,6 +66,7 @@ final class HistoryTab extends VBox implements SidePanel.Content {
     private final TextField filter = new TextField();
     private final ToggleButton problems = new ToggleButton();
     private final ToggleButton metadata = new ToggleButton();
+    private final Label empty = PanelParts.label("", Styles.MUTED);
     private final ListView<Entry> list = new ListView<>();
     private final LongProperty shownMs = new SimpleLongProperty();
 
@@ -98,8 +99,6 @@ final class HistoryTab extends VBox implements SidePanel.Content {
         list.getStyleClass().add("v-history");
         list.setCellFactory(_ -> new Line());
         list.setPrefSize(0, 0);
-        Label empty = PanelParts.label("", Styles.MUTED);
-        LiveText.setText(empty, english("No recent change is recorded"));
         list.setPlaceholder(empty);
         LiveText.setAccessibleText(list, english("What happened, newest first"));
         list.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
@@ -158,6 +157,10 @@ final class HistoryTab extends VBox implements SidePanel.Content {
         }
         shownMs.set(looksBack ? sources.model().momentMs() : Long.MAX_VALUE);
         title.setText(say("History of %s", SubjectText.of(sources.subject(), moment)));
+        empty.setText(
+                filter.getText().isBlank()
+                        ? say("No recent change is recorded")
+                        : say("No line matches the filter."));
         everything.setVisible(sources.selection() != null);
     }
 

@@ -15,8 +15,7 @@ import java.util.Objects;
 /// width.
 public final class PanelSplit extends Pane {
     private static final double BESIDE_FROM = 900;
-    private static final double PANEL_MIN = 340;
-    private static final double USUAL_MIN = 380;
+    private static final double PANEL_MIN = 380;
     private static final double USUAL_MAX = 560;
 
     /// A main part that would be narrower gives its room to the panel.
@@ -82,8 +81,8 @@ public final class PanelSplit extends Pane {
         } else {
             double wanted =
                     chosenWidth.get() > 0
-                            ? chosenWidth.get()
-                            : Math.clamp(width - mainWidth, USUAL_MIN, USUAL_MAX);
+                            ? Math.max(PANEL_MIN, chosenWidth.get())
+                            : Math.clamp(width - mainWidth, PANEL_MIN, USUAL_MAX);
             double edge = width - wanted < MAIN_MIN ? 0 : snapSizeX(width - wanted);
             // A main part without room keeps a size at which it can be laid out.
             main.resizeRelocate(edge == 0 ? -MAIN_MIN : 0, 0, Math.max(edge, MAIN_MIN), height);

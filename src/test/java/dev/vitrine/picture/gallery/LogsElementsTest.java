@@ -150,7 +150,7 @@ class LogsElementsTest {
                         element(drawing, "cell-2-8").bounds().x()
                                 - element(drawing, "cell-2-6").bounds().x())
                 .isEqualTo(2 * pitch);
-        assertThat(remarks("compacted").getFirst()).startsWith("4 offsets are empty here");
+        assertThat(remarks("compacted").getFirst()).startsWith("8 offsets are empty here");
     }
 
     @Test

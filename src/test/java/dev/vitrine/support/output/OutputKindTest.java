@@ -37,7 +37,8 @@ final class OutputKindTest {
                 .containsExactly(OutputKind.LESSON);
         assertThat(replacing(Path.of("src/test/resources/released/run.vitrine")))
                 .containsExactly(OutputKind.RECORDING);
-        assertThat(replacing(Path.of("assets/manual/why.png"))).containsExactly(OutputKind.PNG);
+        assertThat(replacing(Path.of("assets/manual/time-bar.png")))
+                .containsExactly(OutputKind.PNG);
         assertThat(replacing(Path.of("assets/failover.gif"))).containsExactly(OutputKind.GIF);
         assertThat(replacing("a.csv", new AnswerSheet("Ann", List.of()).write()))
                 .containsExactly(OutputKind.ANSWERS);

@@ -95,7 +95,7 @@ record LogsDrawing(
             }
             y += rowHeight(row);
         }
-        return bottom + foot.names(bottom);
+        return bottom + foot.names(left, bottom);
     }
 
     private void chosenColumn(double top, double bottom) {

@@ -30,9 +30,6 @@ import java.util.TreeMap;
 final class OffsetMarkers {
     private static final int LINES_MAX = 4;
 
-    /// How far the symbol of the first or last offset reaches beyond the columns.
-    private static final double OVERHANG = 6;
-
     /// The marks of the leader's log that are drawn in addition to the high watermark.
     private static final List<LogMark> MARKS =
             List.of(LogMark.LAST_STABLE_OFFSET, LogMark.LOG_END, LogMark.LOG_START);
@@ -68,16 +65,13 @@ final class OffsetMarkers {
 
     /// Draws the names of the marks and flags below the logs.
     ///
+    /// @param left the names may reach this far, below the names of the brokers
     /// @return the height of the names
-    double names(double top) {
+    double names(double left, double top) {
         List<Item> items = items();
         flags(items);
-        double width =
-                window.right()
-                        - window.x()
-                        + OVERHANG
-                        + drawing.width(MarkNames.HERE, TextStyle.MONO) / 2;
-        Box room = new Box(window.x() - OVERHANG, top, width, LINES_MAX * MarkNames.LINE);
+        double right = window.right() + drawing.width(MarkNames.HERE, TextStyle.MONO) / 2;
+        Box room = new Box(left, top, right - left, LINES_MAX * MarkNames.LINE);
         MarkNames names =
                 new MarkNames(drawing, room, ground, TextStyle.SMALL_STRONG, new TakenPlaces());
         int leftOut = 0;

@@ -172,7 +172,10 @@ public final class ReplicasPicture implements DrawingSource {
 
     private OffsetWindow window(DrawingInput input, ReplicaComparison comparison, long end) {
         double x = MARGIN + NAME_WIDTH;
-        return view.computeWindow(x, input.width() - MARGIN - x, comparison.start(), end);
+        // Dropped records after the last log end need a column for their word.
+        boolean endsDropped = comparison.rows().stream().allMatch(row -> row.end() < end);
+        return view.computeWindow(
+                x, input.width() - MARGIN - x, comparison.start(), endsDropped ? end + 1 : end);
     }
 
     /// The end of the shown offsets while the picture follows the log end. If the log grows faster

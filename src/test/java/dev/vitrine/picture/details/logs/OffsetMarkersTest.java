@@ -71,7 +71,8 @@ final class OffsetMarkersTest {
         ReplicaComparison comparison =
                 new ReplicaComparison(
                         orders(), List.of(), RECORDS, List.of(new Flag("kitchen", committed)));
-        new OffsetMarkers(drawing, comparison, window, Paint.of(Colour.PANEL)).names(0);
+        new OffsetMarkers(drawing, comparison, window, Paint.of(Colour.PANEL))
+                .names(window.x() - 6, 0);
         return drawing.drawing(window.right(), 100);
     }
 }
