@@ -44,7 +44,7 @@ final class OneMomentJourneyTest {
     @Test
     void topBarSentenceInspectorCardsAndSignsAgreeWhileRecordsTravel() {
         WindowPreferences preferences = WindowPreferences.in(home.resolve("window.properties"));
-        preferences.size(1_366, 768);
+        preferences.size(1_920, 1_080);
         try (OpenWindow open = OpenWindow.asAtFirst(preferences)) {
             WindowParts window = open.window();
             open.showAllDetails();

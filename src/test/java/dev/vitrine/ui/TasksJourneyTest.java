@@ -497,6 +497,9 @@ final class TasksJourneyTest {
                 Fx.on(() -> {
                     for (String bar : List.of(".v-toolbar", "#time", ".v-tabs", "#news-buttons")) {
                         Parent row = (Parent) open.node(bar);
+                        if (!row.isVisible() && bar.equals(".v-tabs") && width < 600) {
+                            continue;
+                        }
                         Fitting.faults(row)
                                 .forEach(each -> faults.add(language + " " + width + ": " + each));
                         assertThat(row.localToScene(row.getLayoutBounds()).getMaxX())

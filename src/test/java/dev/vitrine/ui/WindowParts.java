@@ -88,6 +88,7 @@ final class WindowParts implements AutoCloseable {
     /// @param nowMs the engine's time
     void show(Snapshot snapshot, long nowMs) {
         window.view.show(snapshot, nowMs);
+        side().update();
     }
 
     /// Gives the stage the records of a canned moment.

@@ -10,6 +10,7 @@ import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.panel.CollapsiblePane;
 import dev.vitrine.ui.panel.Drawer;
 import dev.vitrine.ui.panel.MetricRow;
+import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.SidesControls;
 import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.side.Place;
@@ -40,6 +41,9 @@ import java.util.stream.Stream;
 /// preferences store the panels that the user opens, their tabs and the zoom.
 public final class Panels {
     private static final double STAGE_WIDTH_MIN = 360;
+
+    /// In a narrower window only the menu opens the drawer, so that the time bar has room.
+    private static final double BUTTONS_FROM = 600;
 
     private static final double MARGIN = 6;
 
@@ -115,6 +119,10 @@ public final class Panels {
         frame.setCenter(tabs.besideGrid(main));
         BorderPane lastRow = new BorderPane(timeBar);
         lastRow.setRight(drawer.buttons());
+        lastRow.setMinWidth(0);
+        lastRow.widthProperty()
+                .subscribe(now ->
+                        PanelParts.show(drawer.buttons(), now.doubleValue() >= BUTTONS_FROM));
         frame.setBottom(new VBox(filmBar, lastRow));
         VBox top = new VBox(metrics);
         frame.setTop(top);

@@ -5,6 +5,7 @@ import dev.vitrine.ui.command.Choice;
 import dev.vitrine.ui.console.ConsolePane;
 import dev.vitrine.ui.lesson.LessonView;
 import dev.vitrine.ui.panel.Drawer;
+import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.run.CurrentSession;
 import dev.vitrine.ui.run.RunView;
 import dev.vitrine.ui.run.Session;
@@ -65,7 +66,7 @@ public final class ViewTabs {
         run.model()
                 .selectionProperty()
                 .subscribe((_, now) -> {
-                    if (now == null && isForClick && !side.isFocusWithin()) {
+                    if (now == null && isForClick && !PanelParts.hasFocus(side)) {
                         isBesideGrid.set(false);
                     }
                 });
@@ -90,7 +91,7 @@ public final class ViewTabs {
     }
 
     private void place() {
-        if (!isSideOpen() && side.isFocusWithin()) {
+        if (!isSideOpen() && PanelParts.hasFocus(side)) {
             run.stage().requestFocus();
         }
         PanelSplit shown = showsLesson.get() ? ofLesson : ofGrid;

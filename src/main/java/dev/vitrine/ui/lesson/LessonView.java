@@ -22,6 +22,7 @@ import dev.vitrine.ui.console.StageLight;
 import dev.vitrine.ui.draw.DrawingView;
 import dev.vitrine.ui.glossary.GlossaryPanel;
 import dev.vitrine.ui.panel.OfferSource;
+import dev.vitrine.ui.panel.PanelParts;
 import dev.vitrine.ui.panel.PhaseRow;
 
 import javafx.beans.binding.Bindings;
@@ -45,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -400,20 +400,13 @@ public final class LessonView extends BorderPane {
                 model.puzzle().isShown() && phase != Phase.FAILED
                         ? puzzle
                         : isChallenge ? challenge : isOver ? atEnd : strip;
-        boolean hadFocus = before != null && hasFocus(before);
+        boolean hadFocus = before != null && PanelParts.hasFocus(before);
         setBottom(next);
         arrangePictures();
         if (hadFocus && !next.equals(before)) {
             // Otherwise another button would get the focus, and Space would press it.
             focusText();
         }
-    }
-
-    /// Whether the focus owner is inside `part`. Unlike [Node#isFocusWithin], this also holds while
-    /// the user is in another window.
-    private boolean hasFocus(Node part) {
-        Node owner = getScene() == null ? null : getScene().getFocusOwner();
-        return Stream.iterate(owner, Objects::nonNull, Node::getParent).anyMatch(part::equals);
     }
 
     public Actions actions() {
@@ -473,7 +466,7 @@ public final class LessonView extends BorderPane {
         List<Node> wanted =
                 showsPicture && !isAlone && !isLow ? List.of(stage, scaledPicture) : List.of(one);
         if (!pictures.getChildren().equals(wanted)) {
-            boolean hadFocus = hasFocus(pictures);
+            boolean hadFocus = PanelParts.hasFocus(pictures);
             pictures.getChildren().setAll(wanted);
             if (hadFocus) {
                 // Otherwise a button would get the focus, and Space would press it.

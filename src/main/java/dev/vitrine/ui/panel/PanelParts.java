@@ -13,6 +13,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Factory methods and utilities for controls that several panels use. The setters are for FXML:
 /// `PanelParts.icon="CROSS"`.
@@ -50,6 +52,13 @@ public final class PanelParts {
     public static void show(Node node, boolean shown) {
         node.setVisible(shown);
         node.setManaged(shown);
+    }
+
+    /// Whether the focus owner is inside `part`. [Node#isFocusWithin] is false while the user is in
+    /// another window, and stays true after the focused node has left the scene.
+    public static boolean hasFocus(Node part) {
+        Node owner = part.getScene() == null ? null : part.getScene().getFocusOwner();
+        return Stream.iterate(owner, Objects::nonNull, Node::getParent).anyMatch(part::equals);
     }
 
     /// A label with a single line.

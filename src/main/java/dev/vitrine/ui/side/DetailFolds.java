@@ -59,8 +59,8 @@ final class DetailFolds extends VBox {
                         () -> account.show(lines.get(), "v-cause", new Mentions(sources.moment())),
                         account),
                 _ -> !lines.get().isEmpty());
-        SmallPicture transactions =
-                new SmallPicture(sources, new TransactionsPicture(sources::runStartMs), open);
+        DetailsPicture transactions =
+                new DetailsPicture(sources, new TransactionsPicture(sources::runStartMs), open);
         add(
                 new Fold(
                         Place.TRANSACTIONS,
@@ -94,8 +94,8 @@ final class DetailFolds extends VBox {
     }
 
     private void addLedger(BiConsumer<RecordHighlight, List<RecordFate>> onFates) {
-        SmallPicture picture =
-                new SmallPicture(sources, new LedgerPicture(sources.ledger(), onFates), open);
+        DetailsPicture picture =
+                new DetailsPicture(sources, new LedgerPicture(sources.ledger(), onFates), open);
         Button audit = new Button();
         audit.setId("ledger-audit");
         audit.getStyleClass().add(PanelStyles.SMALL);

@@ -47,7 +47,7 @@ final class DetailsTab extends ScrollPane implements SidePanel.Content {
     private final ActionRow actions;
     private final FlowPane warnings = new FlowPane(6, 6);
     private final ReplicasPart replicas;
-    private final SmallPicture owners;
+    private final DetailsPicture owners;
     private final TableColumnBox ownerTables;
     private final DetailGrid values;
     private final TableColumnBox tables;
@@ -80,7 +80,7 @@ final class DetailsTab extends ScrollPane implements SidePanel.Content {
         actions = new ActionRow(sources.offers().get());
 
         replicas = new ReplicasPart(sources, open);
-        owners = new SmallPicture(sources, new OwnersPicture(sources::runStartMs), open);
+        owners = new DetailsPicture(sources, new OwnersPicture(sources::runStartMs), open);
         ownerTables = new TableColumnBox(open);
         values = new DetailGrid(open);
         tables = new TableColumnBox(open);

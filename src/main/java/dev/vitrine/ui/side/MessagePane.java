@@ -103,7 +103,13 @@ final class MessagePane extends VBox {
         head.setAlignment(Pos.CENTER_LEFT);
         getChildren().addAll(head, state, deciding);
         showsAll.subscribe(this::fill);
-        LiveText.onChange(this, this::fill);
+        LiveText.onChange(
+                this,
+                () -> {
+                    if (isVisible()) {
+                        fill();
+                    }
+                });
         hide();
     }
 

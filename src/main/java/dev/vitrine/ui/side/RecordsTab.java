@@ -260,7 +260,7 @@ final class RecordsTab extends VBox implements SidePanel.Content, RecordPanel.Li
 
     void closeRecord() {
         if (wanted != null) {
-            if (record.isFocusWithin()) {
+            if (PanelParts.hasFocus(record)) {
                 table.requestFocus();
             }
             wanted = null;

@@ -26,7 +26,7 @@ final class ReplicasPart extends VBox {
 
     private final Sources sources;
     private final ReplicasPicture replicas;
-    private final SmallPicture picture;
+    private final DetailsPicture picture;
     private final SentenceBox remarks;
 
     ReplicasPart(Sources sources, Consumer<Link> open) {
@@ -38,7 +38,7 @@ final class ReplicasPart extends VBox {
                         sources.logs(),
                         ZoneId.systemDefault(),
                         () -> Platform.runLater(this::update));
-        picture = new SmallPicture(sources, replicas, open);
+        picture = new DetailsPicture(sources, replicas, open);
         remarks = new SentenceBox(open);
         remarks.setId("details-remarks");
         FlowPane tools =

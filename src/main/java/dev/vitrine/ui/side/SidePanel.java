@@ -204,7 +204,8 @@ public final class SidePanel extends StackPane {
         }
     }
 
-    private void update() {
+    /// Shows the present selection and moment at once.
+    public void update() {
         sources.model().setInspected(isShown.getValue() && tab.get() == SideTab.DETAILS);
         if (isShown.getValue()) {
             contentOf(tab.get()).update();

@@ -7,18 +7,20 @@ import dev.vitrine.picture.words.Link;
 import dev.vitrine.run.RecordPlace;
 import dev.vitrine.ui.draw.DrawingView;
 
-import javafx.application.Platform;
+import javafx.geometry.Orientation;
 import javafx.scene.layout.StackPane;
 
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /// A picture of the selection that is as high as its drawing.
-final class SmallPicture extends StackPane {
+final class DetailsPicture extends StackPane {
     private final Sources sources;
     private final DrawingView view;
+    private double measuredWidth;
+    private double measuredHeight;
 
-    SmallPicture(Sources sources, DrawingSource source, Consumer<Link> open) {
+    DetailsPicture(Sources sources, DrawingSource source, Consumer<Link> open) {
         this.sources = sources;
         view = sources.viewOf(source, Colour.STAGE);
         view.setId("details-" + source.id());
@@ -30,15 +32,16 @@ final class SmallPicture extends StackPane {
         view.setMinSize(0, 0);
         getChildren().add(view);
         setMinSize(0, USE_PREF_SIZE);
-        setPrefSize(0, 0);
-        widthProperty().subscribe((_, _) -> Platform.runLater(this::fit));
+        setPrefWidth(0);
     }
 
     void update() {
         view.selectionProperty().set(sources.selection());
         view.setMarks(sources.model().marksProperty().get());
         view.show(sources.moment(), sources.model().momentMs());
-        fit();
+        if (getWidth() > 0 && measure(getWidth()) != getHeight()) {
+            requestLayout();
+        }
     }
 
     /// Applies a gesture at the middle of the picture, as a key would.
@@ -47,9 +50,20 @@ final class SmallPicture extends StackPane {
         view.redraw();
     }
 
-    private void fit() {
-        double height = getWidth() > 0 ? view.heightAt(getWidth()) : 0;
-        view.setVisible(height > 0);
-        setPrefHeight(height);
+    @Override
+    public Orientation getContentBias() {
+        return Orientation.HORIZONTAL;
+    }
+
+    @Override
+    protected double computePrefHeight(double width) {
+        return width <= 0 || width == measuredWidth ? measuredHeight : measure(width);
+    }
+
+    private double measure(double width) {
+        measuredWidth = width;
+        measuredHeight = snapSizeY(view.heightAt(width));
+        view.setVisible(measuredHeight > 0);
+        return measuredHeight;
     }
 }
