@@ -44,9 +44,10 @@ module dev.vitrine {
             info.picocli;
     opens dev.vitrine.cli.setup to
             info.picocli;
-    opens dev.vitrine.ui.frame to
-            javafx.fxml,
+    opens dev.vitrine.ui to
             javafx.graphics;
+    opens dev.vitrine.ui.frame to
+            javafx.fxml;
     opens dev.vitrine.ui.compare to
             javafx.fxml;
     opens dev.vitrine.ui.edit to

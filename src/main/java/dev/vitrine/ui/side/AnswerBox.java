@@ -78,7 +78,7 @@ final class AnswerBox extends VBox {
                             Styles.MUTED);
         }
         more.setText(
-                isUnfolded
+                isUnfolded || !folds
                         ? say("Show less")
                         : say("Show %s more {line|lines}", all.size() - seen));
         PanelParts.show(more, folds);

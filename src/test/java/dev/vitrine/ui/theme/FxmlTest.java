@@ -1,5 +1,6 @@
 package dev.vitrine.ui.theme;
 
+import dev.vitrine.ui.VitrineApp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,13 @@ final class FxmlTest {
                             assertThat(module)
                                     .containsPattern("opens " + name + " to[^;]*javafx.fxml"));
         }
+    }
+
+    @Test
+    void moduleLetsJavaFxCreateTheApplication() throws IOException {
+        assertThat(Files.readString(Path.of("src/main/java/module-info.java")))
+                .containsPattern(
+                        "opens " + VitrineApp.class.getPackageName() + " to[^;]*javafx.graphics");
     }
 
     /// The file's own package, and those of ours that it imports.
