@@ -4,6 +4,16 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
+  <!-- This file has the libraries, the compiler and the tests. Each other job has a file in src/build/maven.
+       Maven 3 cannot include files, so each one is the parent of the one before it:
+       installer, archive, conformance, bench, mutation, lint, window, tools. -->
+  <parent>
+    <groupId>dev.vitrine.build</groupId>
+    <artifactId>installer</artifactId>
+    <version>1</version>
+    <relativePath>src/build/maven/installer.xml</relativePath>
+  </parent>
+
   <groupId>dev.vitrine</groupId>
   <artifactId>vitrine</artifactId>
   <version>${revision}</version>
@@ -31,12 +41,6 @@
     <junit.version>6.1.3</junit.version>
     <slf4j.version>2.0.20</slf4j.version>
     <testfx.version>4.0.18</testfx.version>
-    <!-- The formatter checks with -Pall; -Pformat applies it, to a part with -Dformat.only=engine/log/ -->
-    <format.action>check</format.action>
-    <format.phase>none</format.phase>
-    <format.verdict.phase>none</format.verdict.phase>
-    <format.only>src</format.only>
-    <formatter.directory>${project.build.directory}/formatter</formatter.directory>
     <!-- The short run of the tests. The profile all changes these. -->
     <excludedGroups>slow</excludedGroups>
     <!-- The screenshot tests wait for a live cluster, and another JVM uses the core meanwhile. -->
@@ -49,26 +53,9 @@
     <!-- The windows of the tests need no display. The profile show changes that. -->
     <tests.screen>-Dglass.platform=Headless</tests.screen>
     <tests.order>alphabetical</tests.order>
-    <!-- A second folder with tests, in the profile conformance. -->
-    <tests.more>src/test/java</tests.more>
     <!-- The profile named-tests compiles with Recompile.java, and leaves this file. -->
     <recompiled>${project.build.directory}/recompiled</recompiled>
     <tests.ran>Ran the short tests: unit tests, the facts of every lesson, real clients, some journeys in the window and some seeds. For the slow tests, Error Prone and the formatter too, run: mvn -q verify -Pall</tests.ran>
-    <javafx.excluded>nothing</javafx.excluded>
-    <javafx.directory>${project.build.directory}/javafx</javafx.directory>
-    <lint.phase>none</lint.phase>
-    <lint.directory>${project.build.directory}/lint</lint.directory>
-    <!-- MixedMutabilityReturnType asks for Guava's collections. -->
-    <lint.source.flags>
-      -Xep:MixedMutabilityReturnType:OFF
-      -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF
-      -Xep:InlineFormatString:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.vitrine
-      -XepOpt:NullAway:JSpecifyMode=false
-      -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand
-    </lint.source.flags>
-    <!-- What mvn -q compiles. -->
-    <window.directory>${project.build.directory}/window</window.directory>
-    <window.greeting>Building Vitrine, then its window opens. The first time, downloading and compiling take a few minutes. Later, only what has changed is compiled.${line.separator}</window.greeting>
   </properties>
 
   <dependencies>
@@ -212,103 +199,10 @@
   </dependencies>
 
   <build>
-    <!-- With short names, Maven would download other plugins before it prints the greeting. -->
-    <defaultGoal>
-      org.apache.maven.plugins:maven-help-plugin:evaluate@greeting
-      validate
-      org.apache.maven.plugins:maven-dependency-plugin:build-classpath@libraries
-      org.apache.maven.plugins:maven-dependency-plugin:copy@kafka-tools
-      org.apache.maven.plugins:maven-antrun-plugin:run@window
-      org.codehaus.mojo:exec-maven-plugin:exec@window-classes
-      org.codehaus.mojo:exec-maven-plugin:exec@window
-    </defaultGoal>
     <plugins>
       <plugin>
-        <!-- It prints although Maven is quiet, and before Maven downloads the dependencies. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-help-plugin</artifactId>
-        <version>3.6.0</version>
-        <executions>
-          <execution>
-            <id>greeting</id>
-            <phase>none</phase>
-            <configuration>
-              <expression>window.greeting</expression>
-              <forceStdout>true</forceStdout>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.8.0</version>
-        <executions>
-          <execution>
-            <goals><goal>enforce</goal></goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion>
-                  <version>3.10</version>
-                  <message>Vitrine needs Maven 3.10 or newer: https://maven.apache.org/download.cgi</message>
-                </requireMavenVersion>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.9.1</version>
-        <executions>
-          <execution>
-            <!-- Before the toolchains plugin. The scripts choose the JDK, the number of JVMs for tests, and the version. -->
-            <id>computer</id>
-            <phase>validate</phase>
-            <goals><goal>bsh-property</goal></goals>
-            <configuration>
-              <source>
-                String setting(String name) {
-                    return session.getUserProperties().getProperty(name, project.getProperties().getProperty(name));
-                }
-                for (String script : new String[] {"jdk", "forks", "version"}) {
-                    source(new File(project.getBasedir(), "src/build/" + script + ".bsh").getPath());
-                }
-              </source>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- mvn verify passes the phase package, too. It makes no archive unless the command names that phase. -->
-            <id>archive</id>
-            <phase>prepare-package</phase>
-            <goals><goal>regex-property</goal></goals>
-            <configuration>
-              <name>archive.skip</name>
-              <value>goals ${session.goals}</value>
-              <regex>^(?!.*package).*verify.*</regex>
-              <replacement>true</replacement>
-              <failIfNoMatch>false</failIfNoMatch>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.2.0</version>
         <executions>
-          <execution>
-            <!-- The jar of a library's earlier version would stay beside the new one. -->
-            <id>old-libraries</id>
-            <phase>prepare-package</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target>
-                <delete dir="${project.build.directory}" includes="vitrine/lib/*.jar javafx/*/*.jar"/>
-              </target>
-            </configuration>
-          </execution>
           <execution>
             <!-- Maven's compiler would not remove the classes of Recompile.java whose sources are gone. -->
             <id>recompiled</id>
@@ -324,49 +218,10 @@
               </target>
             </configuration>
           </execution>
-          <execution>
-            <!-- mvn -q: the resources of the window. -->
-            <id>window</id>
-            <phase>none</phase>
-            <configuration>
-              <target>
-                <copy todir="${window.directory}" granularity="0">
-                  <fileset dir="src/main/resources"/>
-                  <fileset dir="${project.build.outputDirectory}" includes="dev/vitrine/build.properties"/>
-                </copy>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>formatted</id>
-            <phase>${format.verdict.phase}</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target xmlns:if="ant:if">
-                <available property="complaint" file="${project.build.directory}/unformatted.txt"/>
-                <loadfile if:set="complaint" property="unformatted" srcFile="${project.build.directory}/unformatted.txt"/>
-                <fail if="unformatted" message="${unformatted}"/>
-              </target>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <!-- Gives the other plugins the JDK that jdk.bsh has chosen. -->
-            <goals><goal>toolchain</goal></goals>
-            <configuration><toolchains><jdk/></toolchains></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.16.0</version>
         <configuration>
           <fork>true</fork>
           <showWarnings>true</showWarnings>
@@ -398,9 +253,7 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.7.0</version>
         <configuration>
           <!-- JavaFX keeps pictures of borders and draws them again with faint edges. Whether it does
                depends on the tests before, so the golden pictures are drawn without them.
@@ -417,9 +270,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.11.0</version>
         <executions>
           <execution>
             <id>libraries</id>
@@ -430,363 +281,12 @@
               <outputProperty>libraries</outputProperty>
             </configuration>
           </execution>
-          <execution>
-            <!-- Apache Kafka's own tools, for vitrine kafka and the console. They have classes in packages of
-                 kafka-clients, so they are not on the module path: tools/ToolJars loads them. These are the jars
-                 that the tools use; all dependencies of kafka-tools would bring the server and Connect. -->
-            <id>kafka-tools</id>
-            <phase>generate-resources</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/kafka-tools</outputDirectory>
-              <stripVersion>true</stripVersion>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-tools</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-tools-api</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <!-- The tools check settings and read internal records with the server's classes. -->
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-server</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-server-common</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-storage</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-metadata</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-group-coordinator</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-group-coordinator-api</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-coordinator-common</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-transaction-coordinator</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-share-coordinator</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.apache.kafka</groupId>
-                  <artifactId>kafka-raft</artifactId>
-                  <version>${kafka.version}</version>
-                </artifactItem>
-                <!-- The tools read their options with these two, in the versions that Kafka names. -->
-                <artifactItem>
-                  <groupId>net.sf.jopt-simple</groupId>
-                  <artifactId>jopt-simple</artifactId>
-                  <version>5.0.4</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>net.sourceforge.argparse4j</groupId>
-                  <artifactId>argparse4j</artifactId>
-                  <version>0.7.0</version>
-                </artifactItem>
-                <!-- kafka-consumer-groups exports and imports offsets as CSV. -->
-                <artifactItem>
-                  <groupId>com.fasterxml.jackson.dataformat</groupId>
-                  <artifactId>jackson-dataformat-csv</artifactId>
-                  <version>${jackson.version}</version>
-                </artifactItem>
-                <!-- kafka-configs checks addresses with it. -->
-                <artifactItem>
-                  <groupId>commons-validator</groupId>
-                  <artifactId>commons-validator</artifactId>
-                  <version>1.11.0</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <id>formatter</id>
-            <phase>${format.phase}</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${formatter.directory}</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.google.googlejavaformat</groupId>
-                  <artifactId>google-java-format</artifactId>
-                  <version>2.0.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.google.guava</groupId>
-                  <artifactId>guava</artifactId>
-                  <version>33.8.0-jre</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.google.guava</groupId>
-                  <artifactId>failureaccess</artifactId>
-                  <version>1.0.3</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.commonmark</groupId>
-                  <artifactId>commonmark</artifactId>
-                  <version>0.33.0</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.commonmark</groupId>
-                  <artifactId>commonmark-ext-gfm-tables</artifactId>
-                  <version>0.33.0</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Error Prone and NullAway, each with the version of the dataflow library that its POM names. -->
-            <id>lint</id>
-            <phase>${lint.phase}</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${lint.directory}</outputDirectory>
-              <stripVersion>true</stripVersion>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>2.54.0</version>
-                  <classifier>with-dependencies</classifier>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.github.eisop</groupId>
-                  <artifactId>dataflow-errorprone</artifactId>
-                  <version>3.41.0-eisop1</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>0.14.4</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.checkerframework</groupId>
-                  <artifactId>dataflow-nullaway</artifactId>
-                  <version>4.3.1</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.checkerframework</groupId>
-                  <artifactId>checker-qual</artifactId>
-                  <version>4.5.0</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- For the zip: only this part of JavaFX differs between systems. -->
-            <id>javafx</id>
-            <phase>package</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <skip>${archive.skip}</skip>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.openjfx</groupId>
-                  <artifactId>javafx-graphics</artifactId>
-                  <version>${javafx.version}</version>
-                  <classifier>linux</classifier>
-                  <outputDirectory>${javafx.directory}/linux</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.openjfx</groupId>
-                  <artifactId>javafx-graphics</artifactId>
-                  <version>${javafx.version}</version>
-                  <classifier>linux-aarch64</classifier>
-                  <outputDirectory>${javafx.directory}/linux-aarch64</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.openjfx</groupId>
-                  <artifactId>javafx-graphics</artifactId>
-                  <version>${javafx.version}</version>
-                  <classifier>mac</classifier>
-                  <outputDirectory>${javafx.directory}/mac</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.openjfx</groupId>
-                  <artifactId>javafx-graphics</artifactId>
-                  <version>${javafx.version}</version>
-                  <classifier>mac-aarch64</classifier>
-                  <outputDirectory>${javafx.directory}/mac-aarch64</outputDirectory>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.openjfx</groupId>
-                  <artifactId>javafx-graphics</artifactId>
-                  <version>${javafx.version}</version>
-                  <classifier>win</classifier>
-                  <outputDirectory>${javafx.directory}/win</outputDirectory>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.8.1</version>
         <executions>
-          <execution>
-            <!-- mvn -q: compiles what has changed. A warning of a newer JDK does not keep the window from opening. -->
-            <id>window-classes</id>
-            <phase>none</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>java</executable>
-              <arguments>
-                <argument>@src/build/lint.options</argument>
-                <argument>-Dwarnings=allowed</argument>
-                <argument>-Dmodules=${libraries}</argument>
-                <argument>src/build/Recompile.java</argument>
-                <argument>${window.directory}${path.separator}${libraries}</argument>
-                <argument>src/main/java=${window.directory}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- mvn -q: the application on what has just been compiled. -->
-            <id>window</id>
-            <phase>none</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>java</executable>
-              <arguments>
-                <argument>@src/main/dist/vitrine.options</argument>
-                <argument>@src/main/dist/light.options</argument>
-                <argument>-Dvitrine.home=${project.basedir}</argument>
-                <argument>--module-path=${window.directory}${path.separator}${libraries}</argument>
-                <argument>--module</argument>
-                <argument>dev.vitrine/dev.vitrine.Main</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The toolchain's jar tool: the jar plugin's runs inside Maven and may not know Java 25. -->
-            <id>jar</id>
-            <phase>package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>jar</executable>
-              <arguments>
-                <argument>--create</argument>
-                <argument>--file=${project.build.directory}/vitrine/lib/vitrine.jar</argument>
-                <argument>--main-class=dev.vitrine.Main</argument>
-                <argument>-C</argument>
-                <argument>${project.build.outputDirectory}</argument>
-                <argument>.</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>licenses</id>
-            <phase>package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>java</executable>
-              <arguments>
-                <argument>src/build/Licenses.java</argument>
-                <argument>${project.build.directory}/vitrine</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- For Java 8, so that an old Java can say which one Vitrine needs. -->
-            <id>launcher-classes</id>
-            <phase>package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>javac</executable>
-              <arguments>
-                <argument>--release=8</argument>
-                <argument>-Xlint:all,-options</argument>
-                <argument>-Werror</argument>
-                <argument>--source-path=src/launcher</argument>
-                <argument>-d</argument>
-                <argument>${project.build.directory}/launcher</argument>
-                <argument>src/launcher/Launcher.java</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>launcher-jar</id>
-            <phase>package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>jar</executable>
-              <arguments>
-                <argument>--create</argument>
-                <argument>--file=${project.build.directory}/vitrine/vitrine.jar</argument>
-                <argument>--main-class=Launcher</argument>
-                <argument>-C</argument>
-                <argument>${project.build.directory}/launcher</argument>
-                <argument>.</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>lint-source</id>
-            <phase>${lint.phase}</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>java</executable>
-              <classpathScope>test</classpathScope>
-              <arguments>
-                <argument>@src/build/lint.options</argument>
-                <argument>--class-path=${lint.directory}/*</argument>
-                <argument>src/build/Lint.java</argument>
-                <argument>src/main/java</argument>
-                <argument>${lint.directory}/lint-source</argument>
-                <classpath/>
-                <argument>${lint.source.flags}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>format</id>
-            <phase>${format.phase}</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>java</executable>
-              <arguments>
-                <argument>@src/build/lint.options</argument>
-                <argument>--class-path=${formatter.directory}/*</argument>
-                <argument>src/build/Format.java</argument>
-                <argument>${format.action}</argument>
-                <argument>${project.build.directory}/formatted</argument>
-                <argument>${format.only}</argument>
-              </arguments>
-            </configuration>
-          </execution>
           <execution>
             <id>totals</id>
             <phase>verify</phase>
@@ -804,65 +304,10 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-resources-plugin</artifactId>
-        <version>3.5.0</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <version>3.5.1</version>
-        <executions>
-          <execution>
-            <id>default-jar</id>
-            <phase>none</phase>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- mvn -q package: target/vitrine, with the JavaFX of this machine's platform. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.8.0</version>
-        <executions>
-          <execution>
-            <id>package</id>
-            <phase>prepare-package</phase>
-            <goals><goal>single</goal></goals>
-            <configuration>
-              <descriptors><descriptor>src/main/dist/package.xml</descriptor></descriptors>
-              <finalName>vitrine</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- After the jar: target/vitrine-VERSION.zip, for all systems. -->
-            <id>download</id>
-            <phase>package</phase>
-            <goals><goal>single</goal></goals>
-            <configuration>
-              <skipAssembly>${archive.skip}</skipAssembly>
-              <descriptors><descriptor>src/main/dist/download.xml</descriptor></descriptors>
-              <finalName>vitrine-${build.version}</finalName>
-              <recompressZippedFiles>false</recompressZippedFiles>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <profile>
-      <!-- JavaFX's POMs name no jars for this Java of Maven, and would fail before jdk.bsh chooses them. -->
-      <id>windows-on-arm</id>
-      <activation><os><family>windows</family><arch>!amd64</arch></os></activation>
-      <properties><javafx.excluded>org.openjfx</javafx.excluded></properties>
-    </profile>
     <profile>
       <!-- -Dshow: the tests open their windows on the screen, and move the real mouse. -->
       <id>show</id>
@@ -879,9 +324,6 @@
       <!-- mvn -q verify -Pall: also the formatter, Error Prone, the tests with @Tag("slow") and the archive. -->
       <id>all</id>
       <properties>
-        <format.phase>generate-sources</format.phase>
-        <format.verdict.phase>process-sources</format.verdict.phase>
-        <lint.phase>process-test-classes</lint.phase>
         <archive.skip>false</archive.skip>
         <sweeps>whole</sweeps>
         <excludedGroups>computes${tests.excluded.too}</excludedGroups>
@@ -893,7 +335,6 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution>
@@ -906,39 +347,6 @@
                   <argLine>${tests.jvm} -XX:MaxInlineLevel=6 -XX:FreqInlineSize=70 -XX:InlineSmallCode=600</argLine>
                   <forkCount>${tests.computingForks}</forkCount>
                   <reportNameSuffix>computes</reportNameSuffix>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>lint-tests</id>
-                <phase>${lint.phase}</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <executable>java</executable>
-                  <classpathScope>test</classpathScope>
-                  <arguments>
-                    <argument>@src/build/lint.options</argument>
-                    <argument>--class-path=${lint.directory}/*</argument>
-                    <argument>src/build/Lint.java</argument>
-                    <argument>src/test/java</argument>
-                    <argument>${lint.directory}/lint-tests</argument>
-                    <classpath/>
-                    <!-- Off: null checks, and rules for an API that others use or for code that runs for long. -->
-                    <argument>
-                      -XepCompilingTestOnlyCode -Xep:NullAway:OFF -Xep:EqualsIncompatibleType:ERROR -Xep:MissingSummary:OFF
-                      -Xep:StringSplitter:OFF -Xep:InlineFormatString:OFF -Xep:AddressSelection:OFF
-                      -Xep:ArrayRecordComponent:OFF -Xep:BadImport:OFF -Xep:ByteBufferBackingArray:OFF
-                      -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:ExposedPrivateType:OFF
-                      -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:MixedMutabilityReturnType:OFF
-                      -Xep:NonApiType:OFF -Xep:ReferenceEquality:OFF
-                      -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF
-                    </argument>
-                  </arguments>
                 </configuration>
               </execution>
             </executions>
@@ -986,7 +394,6 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <executions>
               <execution><id>default-compile</id><phase>prepare-package</phase></execution>
@@ -1017,223 +424,6 @@
             </executions>
           </plugin>
         </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -q -Dlesson=kill-the-leader: the window opens with this lesson, or with this file. -->
-      <id>lesson</id>
-      <activation>
-        <property>
-          <name>lesson</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>window</id>
-                <configuration>
-                  <arguments combine.children="append">
-                    <argument>play</argument>
-                    <argument>${lesson}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Also makes an application with its own Java, and an installer for this system:
-           mvn -q package -Pinstaller, see src/docs/DOWNLOADS.md -->
-      <id>installer</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>installer</id>
-                <phase>package</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <executable>java</executable>
-                  <arguments>
-                    <argument>src/build/Installer.java</argument>
-                    <argument>${project.build.directory}/vitrine</argument>
-                    <argument>${build.version}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Asks a real Kafka and Vitrine the same, and runs Kafka's own tools: src/conformance. -->
-      <id>conformance</id>
-      <properties>
-        <tests.more>src/conformance/java</tests.more>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- A build of its own, so that the server's libraries meet none of Vitrine's. -->
-                <id>kafka</id>
-                <phase>initialize</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <executable>${maven.home}/bin/mvn</executable>
-                  <arguments>
-                    <argument>--quiet</argument>
-                    <argument>--batch-mode</argument>
-                    <argument>--file=src/conformance/kafka/pom.xml</argument>
-                    <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>conformance</id>
-                <phase>generate-test-sources</phase>
-                <goals><goal>add-test-source</goal></goals>
-                <configuration>
-                  <sources><source>${tests.more}</source></sources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Changes the code of one package after another and shows which changes no unit test notices:
-           mvn -Pmutation -Dmutation.classes='dev.vitrine.engine.log.*' -->
-      <id>mutation</id>
-      <properties>
-        <mutation.classes>dev.vitrine.engine.replica.*</mutation.classes>
-        <mutation.tests>${mutation.classes}</mutation.tests>
-      </properties>
-      <dependencies>
-        <dependency>
-          <groupId>org.pitest</groupId>
-          <artifactId>pitest-command-line</artifactId>
-          <version>1.31.0</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.pitest</groupId>
-          <artifactId>pitest-junit5-plugin</artifactId>
-          <version>1.2.3</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <build>
-        <defaultGoal>test-compile exec:exec@mutation</defaultGoal>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>mutation</id>
-                <phase>none</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <executable>java</executable>
-                  <classpathScope>test</classpathScope>
-                  <arguments>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>org.pitest.mutationtest.commandline.MutationCoverageReport</argument>
-                    <argument>--reportDir=${project.build.directory}/mutations</argument>
-                    <argument>--timestampedReports=false</argument>
-                    <argument>--sourceDirs=src/main/java</argument>
-                    <argument>--mutableCodePaths=${project.build.outputDirectory}</argument>
-                    <argument>--targetClasses=${mutation.classes}</argument>
-                    <argument>--targetTests=${mutation.tests}</argument>
-                    <argument>--excludedGroups=slow</argument>
-                    <argument>--jvmArgs=-Xmx2g,-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Dorg.slf4j.simpleLogger.log.dev.vitrine=off,-Dglass.platform=Headless,-Dprism.order=sw,--enable-native-access=ALL-UNNAMED,--sun-misc-unsafe-memory-access=allow</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn -Pbench: how fast the window draws; other benchmarks by name, src/docs/PERFORMANCE.md. -->
-      <id>bench</id>
-      <properties>
-        <bench>dev.vitrine.ui.FrameBench</bench>
-        <situations>idle,everyday,failover,seek,sides</situations>
-        <glass>Headless</glass>
-        <load>burst 100000 1000</load>
-        <busy>200 20</busy>
-        <!-- One option for the JVM, or @FILE. This one changes nothing. -->
-        <options>-Xshare:auto</options>
-      </properties>
-      <build>
-        <defaultGoal>test-compile exec:exec@frames</defaultGoal>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>frames</id>
-                <phase>none</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <executable>java</executable>
-                  <classpathScope>test</classpathScope>
-                  <arguments>
-                    <argument>-Dglass.platform=${glass}</argument>
-                    <argument>-Dprism.order=sw</argument>
-                    <argument>-Dorg.slf4j.simpleLogger.log.dev.vitrine=off</argument>
-                    <argument>-Djava.util.logging.config.file=src/test/logging.properties</argument>
-                    <argument>--enable-native-access=ALL-UNNAMED</argument>
-                    <argument>--sun-misc-unsafe-memory-access=allow</argument>
-                    <argument>-Dsituations=${situations}</argument>
-                    <argument>-Dload=${load}</argument>
-                    <argument>-Dbusy=${busy}</argument>
-                    <argument>${options}</argument>
-                    <argument>-classpath</argument>
-                    <classpath/>
-                    <argument>${bench}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>format</id>
-      <properties>
-        <format.action>apply</format.action>
-        <format.phase>generate-sources</format.phase>
-        <format.verdict.phase>process-sources</format.verdict.phase>
-      </properties>
-      <build>
-        <defaultGoal>process-sources</defaultGoal>
       </build>
     </profile>
   </profiles>

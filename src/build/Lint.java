@@ -25,7 +25,7 @@ import javax.tools.ToolProvider;
 ///
 /// The arguments are `SOURCES STAMP CLASS_PATH FLAGS`. Error Prone is on the class path of this
 /// program. Any finding is printed, and the exit code is 1. After a check without findings, STAMP
-/// has its time, and nothing is checked until a source or `pom.xml` changes.
+/// has its time, and nothing is checked until a source or `lint.xml` changes.
 final class Lint {
     /// Each part needs its own memory for the classes.
     private static final int PARTS_MAX = 4;
@@ -78,7 +78,7 @@ final class Lint {
 
     private static boolean isChecked(List<Path> files, Path stamp) {
         long checkedMs = stamp.toFile().lastModified();
-        return Stream.concat(files.stream(), Stream.of(Path.of("pom.xml")))
+        return Stream.concat(files.stream(), Stream.of(Path.of("src/build/maven/lint.xml")))
                 .allMatch(file -> file.toFile().lastModified() < checkedMs);
     }
 
