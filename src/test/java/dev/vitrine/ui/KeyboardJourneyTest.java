@@ -26,9 +26,6 @@ final class KeyboardJourneyTest {
     /// More than there are stops in any part of the window.
     private static final int STOPS_MAX = 200;
 
-    /// More records than the microscope shows at a time, in this window.
-    private static final long VIEW = 30;
-
     private OpenWindow open;
 
     @Test

@@ -158,7 +158,7 @@ record SideOfWindow(OpenWindow open) {
                                         each.getItem() instanceof Sequence.Sent sent
                                                 && isIt.test(sent))
                                 .filter(SideOfWindow::isShown)
-                                .max(Comparator.comparing(ListCell::getIndex))
+                                .max(Comparator.comparingInt(ListCell::getIndex))
                                 .map(Node.class::cast));
     }
 

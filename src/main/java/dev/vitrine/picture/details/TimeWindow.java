@@ -20,6 +20,9 @@ public final class TimeWindow {
     public static final long SPAN_MS_MIN = 1_000;
     public static final long SPAN_MS_MAX = 1_800_000;
 
+    /// The span of a young run grows in such steps, so that its bars have room.
+    private static final long SPAN_STEP_MS = 10_000;
+
     private static final double ZOOM_PER_PIXEL = 1.01;
     private static final long NOW = -1;
 
@@ -29,6 +32,7 @@ public final class TimeWindow {
     private final String buttonId;
     private long spanMs = SPAN_MS;
     private long untilMs = NOW;
+    private boolean isZoomed;
     private @Nullable TimeAxis shown;
 
     /// @param viewId the prefix of the id of the button that returns to now
@@ -38,6 +42,10 @@ public final class TimeWindow {
 
     /// Returns the axis for the next drawing, and keeps it to interpret gestures.
     public TimeAxis axis(double left, double right, long startMs, long nowMs) {
+        if (!isZoomed && untilMs == NOW) {
+            long steps = Math.ceilDiv(nowMs - startMs, SPAN_STEP_MS);
+            spanMs = Math.clamp(steps * SPAN_STEP_MS, SPAN_STEP_MS, SPAN_MS);
+        }
         long until = untilMs == NOW ? nowMs : Math.min(untilMs, nowMs);
         TimeAxis axis = new TimeAxis(until - spanMs, until, left, right, startMs, nowMs);
         shown = axis;
@@ -77,6 +85,7 @@ public final class TimeWindow {
         double share = Math.clamp((axis.right() - x) / axis.width(), 0, 1);
         long anchor = Math.round(axis.msAt(Math.clamp(x, axis.left(), axis.right())));
         spanMs = span;
+        isZoomed = true;
         if (untilMs != NOW) {
             moveTo(axis, anchor + Math.round(share * span), sinceMs);
         }

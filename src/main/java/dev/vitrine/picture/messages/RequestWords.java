@@ -1,5 +1,6 @@
 package dev.vitrine.picture.messages;
 
+import org.apache.kafka.common.protocol.ApiKeys;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.snapshot.RequestApi;
@@ -125,7 +126,10 @@ record RequestWords(String request, String answer, String requestFields, String 
                             say("done"),
                             "transactionalId,committed,producerEpoch",
                             "producerEpoch");
-            default -> new RequestWords(say("a request"), say("its answer"), "", "");
+            default ->
+                    ApiKeys.API_VERSIONS.name.equals(api)
+                            ? new RequestWords(say("which versions?"), say("my versions"), "", "")
+                            : new RequestWords(say("a request"), say("its answer"), "", "");
         };
     }
 

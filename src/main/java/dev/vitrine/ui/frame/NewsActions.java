@@ -166,7 +166,7 @@ public final class NewsActions implements NewsBar.Actions {
         if (playback.isReplay()) {
             return say("Slow replay");
         }
-        return playback.isPast() ? say(view.travel().isOver() ? "Recording" : "The past") : "";
+        return playback.isPast() ? say(view.travel().isOver() ? "Recorded run" : "The past") : "";
     }
 
     /// Whether the recording contains the headline's news. A recording stops when it is full.

@@ -30,7 +30,9 @@ public record QuorumTables(Snapshot now, long nowMs) {
     public DetailPart part() {
         int voters = now.diagnostics().quorum().voters().size();
         String majority = say("%s of %s make a majority", voters / 2 + 1, voters);
-        return new DetailPart(List.of(state() + " · " + majority), List.of(votes(), members()));
+        return new DetailPart(
+                List.of(state() + " · " + majority, say("A candidate also votes for itself.")),
+                List.of(votes(), members()));
     }
 
     private String state() {

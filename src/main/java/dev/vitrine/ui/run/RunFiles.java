@@ -48,7 +48,7 @@ public final class RunFiles {
     }
 
     public void save() {
-        save(say("Run of %s {event|events}", NumberFormats.grouped(travel.recording().size())));
+        save(say("%s {event|events}", NumberFormats.grouped(travel.recording().size())));
     }
 
     /// @param title is shown when the file is opened

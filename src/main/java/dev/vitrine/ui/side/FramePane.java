@@ -149,7 +149,11 @@ final class FramePane extends VBox {
 
     /// The tooltip explains lengths and counts.
     private String valueOf(DecodedField field) {
-        String note = field.kind() == DecodedField.Kind.FRAMING ? "" : text.note(field);
+        String note = text.note(field);
+        if (field.kind() == DecodedField.Kind.FRAMING && !note.isEmpty()) {
+            // A compact length or count is stored as one more.
+            note = Long.parseLong(field.value()) - 1 + " + 1";
+        }
         return FieldText.value(field) + (note.isEmpty() ? "" : " (" + note + ")");
     }
 

@@ -51,6 +51,7 @@ import java.util.stream.Stream;
 /// and the stage select each other. Below the list are the fields of the selected message.
 final class MessagesTab extends VBox implements SidePanel.Content {
     private static final long NO_EPISODE = Long.MIN_VALUE;
+    private static final long RECENT_MS = 30_000;
 
     /// The number of episodes in the menu. *History* has all.
     private static final int EPISODES_LISTED = 12;
@@ -205,6 +206,18 @@ final class MessagesTab extends VBox implements SidePanel.Content {
                 && sent.turn() == seen.turn;
     }
 
+    /// After a failover has played, and in a recording, the row of phases may be gone.
+    private long recentFailoverOf(Subject subject) {
+        Snapshot now = sources.moment();
+        return now.diagnostics().episodes().reversed().stream()
+                .filter(each -> each.kind() == Episode.Kind.FAILOVER)
+                .filter(each -> now.atMs() - each.beganAtMs() <= RECENT_MS)
+                .filter(each -> History.takesPart(subject, each, now))
+                .mapToLong(Episode::id)
+                .findFirst()
+                .orElse(NO_EPISODE);
+    }
+
     private void followSelection() {
         Subject subject = sources.subject();
         if (subject.equals(followed)) {
@@ -217,7 +230,11 @@ final class MessagesTab extends VBox implements SidePanel.Content {
                 !isOne
                         && played != null
                         && History.takesPart(subject, played.episode(), sources.moment());
-        list(played != null && takesPart ? played.episode().id() : NO_EPISODE);
+        if (played != null && takesPart) {
+            list(played.episode().id());
+        } else {
+            list(isOne ? NO_EPISODE : recentFailoverOf(subject));
+        }
         message.hide();
         rows.list.getSelectionModel().clearSelection();
         if (subject instanceof Subject.OfMessage(long seq)) {

@@ -181,7 +181,8 @@ final class SequenceList extends BorderPane {
             if (next != look) {
                 look = next;
                 view.redraw();
-                // A cell that has changed its height during a layout is skipped until it asks again.
+                // A cell that has changed its height during a layout is skipped until it asks
+                // again.
                 requestLayout();
             }
         }

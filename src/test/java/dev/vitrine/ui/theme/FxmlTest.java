@@ -1,7 +1,8 @@
 package dev.vitrine.ui.theme;
 
-import dev.vitrine.ui.VitrineApp;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vitrine.ui.VitrineApp;
 
 import org.junit.jupiter.api.Test;
 
