@@ -1,5 +1,6 @@
 package dev.vitrine.cli;
 
+import dev.vitrine.cli.LessonsAtOnce.Job;
 import dev.vitrine.cli.output.OutputCheck;
 import dev.vitrine.export.slide.LiveLesson;
 import dev.vitrine.export.web.CourseLinks;
@@ -14,6 +15,7 @@ import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.support.failure.CommandException;
 import dev.vitrine.support.output.OutputKind;
+import dev.vitrine.support.text.Texts;
 import dev.vitrine.ui.still.CardDrawings;
 import dev.vitrine.ui.still.LessonFilming;
 
@@ -55,13 +57,22 @@ record LessonExport(LessonLibrary library, CommandLine command) {
         }
         new PageOutput(folder.resolve(CourseSite.INDEX), command)
                 .write(index(site, files), "The page of the course");
-        boolean isWhole = true;
+        List<Job<Boolean>> jobs = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
             Lesson lesson = site.lessons().get(i);
+            Path from = files.get(i);
             Path to = CourseSite.file(folder, lesson);
-            isWhole &= write(files.get(i), lesson.inCase(1), site.linksOf(lesson), to);
+            CourseLinks links = site.linksOf(lesson);
+            jobs.add(new Job<>(lesson.id(), () -> write(from, lesson.inCase(1), links, to)));
         }
-        return isWhole;
+        List<Boolean> written = new ArrayList<>();
+        Texts.lock(library.phrases());
+        try {
+            new LessonsAtOnce(command.getErr(), 0, jobs.size()).play(jobs, written::add);
+        } finally {
+            Texts.unlock();
+        }
+        return !written.contains(false);
     }
 
     private String index(CourseSite site, List<Path> files) throws InterruptedException {

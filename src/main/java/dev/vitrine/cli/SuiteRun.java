@@ -1,6 +1,7 @@
 package dev.vitrine.cli;
 
 import dev.vitrine.cli.ChosenLessons.Chosen;
+import dev.vitrine.cli.LessonsAtOnce.Job;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.support.failure.UserFacingException;
 import dev.vitrine.support.text.Texts;
@@ -10,17 +11,10 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /// Plays several lessons without a window, also after a failure. It prints their results in the
 /// order of the lessons, and does not print the lessons as text.
 record SuiteRun(LessonRun run, LanguageOption in, PrintWriter out, PrintWriter err) {
-    /// One lesson keeps about one core busy, and all lessons share the thread that draws.
-    private static final int AT_ONCE_MAX = 2;
-
     /// A lesson's result, and what it has printed.
     private record Played(LessonResult result, String notes, String errors) {}
 
@@ -39,26 +33,16 @@ record SuiteRun(LessonRun run, LanguageOption in, PrintWriter out, PrintWriter e
     private void playNextOfOneLibrary(List<Chosen> all, List<LessonResult> results)
             throws InterruptedException {
         LessonLibrary library = all.get(results.size()).library();
-        int atOnce = Math.min(AT_ONCE_MAX, Runtime.getRuntime().availableProcessors());
+        List<Job<Played>> jobs =
+                all.stream()
+                        .skip(results.size())
+                        .takeWhile(each -> each.library().equals(library))
+                        .map(each -> new Job<>(each.id(), () -> playOne(each)))
+                        .toList();
         Texts.lock(library.phrases());
-        try (ExecutorService players = Executors.newFixedThreadPool(atOnce)) {
-            List<Future<Played>> coming =
-                    all.stream()
-                            .skip(results.size())
-                            .takeWhile(each -> each.library().equals(library))
-                            .map(each -> players.submit(() -> playOne(each)))
-                            .toList();
-            try {
-                for (Future<Played> each : coming) {
-                    int index = results.size();
-                    out.printf("[%s/%s] %s%n", index + 1, all.size(), all.get(index).id());
-                    out.flush();
-                    results.add(print(await(each)));
-                }
-            } finally {
-                // After an unexpected error, the other lessons stop.
-                players.shutdownNow();
-            }
+        try {
+            new LessonsAtOnce(out, results.size(), all.size())
+                    .play(jobs, played -> results.add(print(played)));
         } finally {
             Texts.unlock();
         }
@@ -80,14 +64,6 @@ record SuiteRun(LessonRun run, LanguageOption in, PrintWriter out, PrintWriter e
             to.err().println(result.error());
         }
         return new Played(result, notes.toString(), errors.toString());
-    }
-
-    private static Played await(Future<Played> lesson) throws InterruptedException {
-        try {
-            return lesson.get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a lesson ended with an error", e.getCause());
-        }
     }
 
     private LessonResult print(Played played) {

@@ -3,22 +3,45 @@ package dev.vitrine.cli;
 import dev.vitrine.cluster.live.JarUrls;
 import dev.vitrine.cluster.live.files.TemporaryFolders;
 import dev.vitrine.cluster.tools.OwnJava;
+import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.ui.WindowLauncher;
+import dev.vitrine.ui.command.Command;
 import dev.vitrine.ui.course.StartOptions;
 
+import org.slf4j.LoggerFactory;
+
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Shows the first screen without a display, so that the JVM learns which classes a start needs
-/// (JEP 483). It has settings and ports of its own, and `vitrine kafka` does not find its cluster.
+/// Uses the window without a display and plays a lesson, so that the JVM learns which classes the
+/// start, the first clicks and the commands need (JEP 483). It has settings and ports of its own,
+/// and `vitrine kafka` does not find its cluster.
 final class TrainingRun {
     /// How long the first screen runs: its cluster starts, and orders move.
-    private static final long FIRST_SCREEN_S = 15;
+    private static final long FIRST_SCREEN_MS = 8_000;
 
+    private static final long CLICK_MS = 600;
+    private static final List<Command> CLICKS =
+            List.of(
+                    Command.GLOSSARY,
+                    Command.DISMISS,
+                    Command.LESSONS,
+                    Command.EXPLORE_FREELY,
+                    Command.ADD_TOPIC,
+                    Command.DISMISS,
+                    Command.NEXT_BROKER,
+                    Command.INSPECTOR,
+                    Command.NEXT_TAB,
+                    Command.NEXT_TAB,
+                    Command.NEXT_TAB,
+                    Command.NEXT_TAB,
+                    Command.EARLIER);
+    private static final String LESSON = "first-record";
     private static final long STEP_MINUTES_MAX = 5;
 
     private TrainingRun() {}
@@ -30,11 +53,28 @@ final class TrainingRun {
         System.setProperty("glass.platform", "Headless");
         System.setProperty("prism.order", "sw");
         System.setProperty("javafx.animation.pulse", "4");
-        WindowLauncher.setOnShown(() ->
-                CompletableFuture.delayedExecutor(FIRST_SCREEN_S, TimeUnit.SECONDS)
-                        .execute(() -> System.exit(0)));
+        WindowLauncher.setOnShown(() -> Thread.ofPlatform().start(TrainingRun::useAndExit));
         StartOptions welcome = StartOptions.ofWelcome();
         WindowLauncher.launch(welcome.with(welcome.cluster().withPort(0)));
+    }
+
+    private static void useAndExit() {
+        int exitCode = 1;
+        try {
+            Thread.sleep(FIRST_SCREEN_MS);
+            for (Command each : CLICKS) {
+                HeadlessDrawing.run(() -> WindowLauncher.runIfPossible(each));
+                Thread.sleep(CLICK_MS);
+            }
+            PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+            // The cache helps also if the lesson fails.
+            var _ = VitrineCommand.run(out, out, "play", LESSON, "--check");
+            exitCode = 0;
+        } catch (InterruptedException | RuntimeException e) {
+            LoggerFactory.getLogger(TrainingRun.class).error("The training has failed", e);
+        } finally {
+            System.exit(exitCode);
+        }
     }
 
     /// Runs it in another JVM, and lets a third one write the AOT cache.

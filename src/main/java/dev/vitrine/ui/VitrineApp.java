@@ -31,7 +31,7 @@ public final class VitrineApp extends Application {
         if (WindowLauncher.beginsWithLecture()) {
             opened.lecture.start();
         }
-        WindowLauncher.shown();
+        WindowLauncher.shown(opened.commandSet);
     }
 
     @Override

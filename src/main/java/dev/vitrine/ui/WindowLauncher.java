@@ -6,6 +6,8 @@ import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.paint.JavaFxErrors;
 import dev.vitrine.run.ClusterSetup;
 import dev.vitrine.run.WatchedRun;
+import dev.vitrine.ui.command.Command;
+import dev.vitrine.ui.command.CommandSet;
 import dev.vitrine.ui.course.AutoPlay;
 import dev.vitrine.ui.course.FreePlay;
 import dev.vitrine.ui.course.StartOptions;
@@ -26,7 +28,7 @@ public final class WindowLauncher {
 
     private static volatile Runnable onShown = () -> {};
 
-    private static volatile boolean wasShown;
+    private static volatile @Nullable CommandSet commands;
     private static volatile boolean isLecture;
     private static volatile AutoPlay.@Nullable Programme programme;
     private static volatile @Nullable Consumer<FreePlay> first;
@@ -39,11 +41,19 @@ public final class WindowLauncher {
     }
 
     public static boolean wasShown() {
-        return wasShown;
+        return commands != null;
     }
 
-    static void shown() {
-        wasShown = true;
+    /// Runs a command in the open window, unless it is grey. On the JavaFX thread.
+    public static void runIfPossible(Command command) {
+        CommandSet all = commands;
+        if (all != null && all.isPossible(command)) {
+            all.run(command);
+        }
+    }
+
+    static void shown(CommandSet ofWindow) {
+        commands = ofWindow;
         onShown.run();
     }
 

@@ -1,8 +1,8 @@
 package dev.vitrine.ui;
 
-import dev.vitrine.lesson.Lesson;
 import dev.vitrine.cluster.recording.Recording;
 import dev.vitrine.cluster.recording.RecordingFile;
+import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.ui.common.WindowPreferences;
@@ -44,6 +44,7 @@ final class ClickWaits implements AutoCloseable {
     private static final LessonLibrary LESSONS =
             new LessonLibrary(Path.of("scenarios"), LessonLibrary.ENGLISH);
 
+    private final long openedNanos = System.nanoTime();
     private final String input;
     private final OpenWindow open;
     private final WindowParts window;
@@ -130,7 +131,7 @@ final class ClickWaits implements AutoCloseable {
     }
 
     private void playFreely(int scale) throws InterruptedException {
-        await("free play is ready", System.nanoTime(), () -> open.hasElement("broker-3"));
+        await("free play is ready", openedNanos, () -> open.hasElement("broker-3"));
         Await.until("the cluster", () -> window.session() != null);
         Session session = open.session();
         session.awaitReady();
@@ -141,7 +142,7 @@ final class ClickWaits implements AutoCloseable {
         for (int i = 0; i < ROUNDS; i++) {
             useThePanel();
             time("menu", click(() -> centreOf("#menu-view")), ClickWaits::showsAMenu);
-            press(ClickWaits::hideMenus);
+            press(click(() -> centreOf("#menu-view")));
             time("form", command("addTopic"), () -> isShown("#add-topic"));
             press(command("dismiss"));
             time("Charts", command("tab-charts"), () -> isShown("#lens"));
@@ -177,8 +178,15 @@ final class ClickWaits implements AutoCloseable {
     }
 
     private void goBackInTime() throws InterruptedException {
-        long beforeMs = Fx.on(window.model()::momentMs);
-        time("one second earlier", command("earlier"), () -> window.model().momentMs() < beforeMs);
+        Runnable earlier = command("earlier");
+        long[] beforeMs = {0};
+        time(
+                "one second earlier",
+                () -> {
+                    beforeMs[0] = window.model().momentMs();
+                    earlier.run();
+                },
+                () -> window.model().momentMs() < beforeMs[0]);
     }
 
     private Runnable command(String id) {
@@ -202,12 +210,6 @@ final class ClickWaits implements AutoCloseable {
 
     private static boolean showsAMenu() {
         return Window.getWindows().stream().anyMatch(PopupWindow.class::isInstance);
-    }
-
-    private static void hideMenus() {
-        List.copyOf(Window.getWindows()).stream()
-                .filter(PopupWindow.class::isInstance)
-                .forEach(Window::hide);
     }
 
     /// Waits as a person does between two clicks, and clicks.

@@ -1,10 +1,11 @@
 package dev.vitrine.picture.messages;
 
-import org.apache.kafka.common.protocol.ApiKeys;
 import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.snapshot.RequestApi;
 import dev.vitrine.model.projection.snapshot.Snapshot;
+
+import org.apache.kafka.common.protocol.ApiKeys;
 
 import java.util.List;
 
