@@ -44,14 +44,16 @@ public final class Picture {
                 .picture(snapshot, nowMs);
     }
 
-    /// Copies a JavaFX image into an opaque AWT image, whose pixels are stored as 0xAARRGGBB.
+    /// Copies an opaque JavaFX image into an AWT image, whose pixels are stored as 0xAARRGGBB.
+    /// JavaFX keeps them premultiplied, and reading them so needs no conversion.
     public static BufferedImage pixels(Image image) {
         int width = (int) image.getWidth();
         int height = (int) image.getHeight();
         BufferedImage pixels = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
         int[] data = ((DataBufferInt) pixels.getRaster().getDataBuffer()).getData();
         image.getPixelReader()
-                .getPixels(0, 0, width, height, PixelFormat.getIntArgbInstance(), data, 0, width);
+                .getPixels(
+                        0, 0, width, height, PixelFormat.getIntArgbPreInstance(), data, 0, width);
         return pixels;
     }
 

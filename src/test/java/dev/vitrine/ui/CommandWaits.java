@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /// The commands of [WaitBench]. The environment variable `LAUNCHERS` names the launchers, with
-/// commas; they take turns. `LESSONS` names the lessons or files, and `ROUNDS` the number of runs.
+/// commas; they take turns. `LESSONS` names the files of lessons, and `ROUNDS` the number of runs.
 final class CommandWaits {
     /// `IN` stands for a lesson, and `OUT` for a new folder.
     private static final List<String> COMMANDS =
@@ -27,7 +27,7 @@ final class CommandWaits {
     static void measure() throws IOException, InterruptedException {
         List<String> launchers = setting("LAUNCHERS", "target/vitrine/bin/vitrine");
         int rounds = Integer.parseInt(setting("ROUNDS", "3").getFirst());
-        for (String lesson : setting("LESSONS", "kill-the-leader")) {
+        for (String lesson : setting("LESSONS", "scenarios/kill-the-leader.json")) {
             List<Path> folders = new ArrayList<>();
             for (int i = 0; i < launchers.size(); i++) {
                 folders.add(Files.createTempDirectory(Path.of("target"), "waits"));

@@ -7,7 +7,10 @@ import java.awt.image.IndexColorModel;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
@@ -41,6 +44,8 @@ public final class GifFilm implements Film {
     /// The pixels of the previous picture, 0xAARRGGBB; empty before the first.
     private int[] before = {};
 
+    private CompletableFuture<Void> encoded = CompletableFuture.completedFuture(null);
+
     public GifFilm(OutputStream to) throws IOException {
         file = new BufferedOutputStream(to);
         out = new MemoryCacheImageOutputStream(file);
@@ -49,10 +54,42 @@ public final class GifFilm implements Film {
         writer.prepareWriteSequence(null);
     }
 
+    /// Encodes the picture on another core, while the caller draws the next one. The caller must
+    /// not change the picture. A failure is thrown by the next call, or by [#close].
     @Override
     public void add(BufferedImage picture, int stayMs) throws IOException {
+        awaitEncoded();
+        encoded =
+                CompletableFuture.runAsync(() -> {
+                    try {
+                        encode(picture, stayMs);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+    }
+
+    private void awaitEncoded() throws IOException {
+        CompletableFuture<Void> last = encoded;
+        encoded = CompletableFuture.completedFuture(null);
+        try {
+            last.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException failure) {
+                throw failure.getCause();
+            }
+            throw e;
+        }
+    }
+
+    private void encode(BufferedImage picture, int stayMs) throws IOException {
         int width = picture.getWidth();
-        int[] pixels = picture.getRGB(0, 0, width, picture.getHeight(), null, 0, width);
+        int[] pixels =
+                picture.getType() == BufferedImage.TYPE_INT_RGB
+                        ? (int[])
+                                picture.getRaster()
+                                        .getDataElements(0, 0, width, picture.getHeight(), null)
+                        : picture.getRGB(0, 0, width, picture.getHeight(), null, 0, width);
         Rectangle area = changed(pixels, width, picture.getHeight());
         BufferedImage part = part(pixels, width, area);
         writer.writeToSequence(new IIOImage(part, null, metadata(part, area, stayMs)), null);
@@ -69,12 +106,18 @@ public final class GifFilm implements Film {
         int right = 0;
         int top = height;
         int bottom = 0;
-        for (int i = 0; i < pixels.length; i++) {
-            if (pixels[i] != before[i]) {
-                left = Math.min(left, i % width);
-                right = Math.max(right, i % width);
-                top = Math.min(top, i / width);
-                bottom = i / width;
+        for (int y = 0; y < height; y++) {
+            int from = y * width;
+            int first = Arrays.mismatch(pixels, from, from + width, before, from, from + width);
+            if (first >= 0) {
+                int last = width - 1;
+                while (pixels[from + last] == before[from + last]) {
+                    last--;
+                }
+                left = Math.min(left, first);
+                right = Math.max(right, last);
+                top = Math.min(top, y);
+                bottom = y;
             }
         }
         return left > right
@@ -149,6 +192,7 @@ public final class GifFilm implements Film {
     public void close() throws IOException {
         try (file;
                 out) {
+            awaitEncoded();
             writer.endWriteSequence();
         } finally {
             writer.dispose();

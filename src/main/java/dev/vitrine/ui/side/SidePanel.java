@@ -32,12 +32,19 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// The panel beside the stage, with its four tabs. A tab is created when it is first shown, and
 /// only the shown one is updated. All methods are for the JavaFX thread.
 public final class SidePanel extends StackPane {
     /// The least time between two updates of a tab while only the cluster changes.
     private static final long UPDATE_MS = 250;
+
+    /// After a slow update the next one waits this many times as long, up to [#UPDATE_MS_MAX]. So a
+    /// busy computer keeps its time for the stage.
+    private static final long PAUSE_PER_WORK = 30;
+
+    private static final long UPDATE_MS_MAX = 2_000;
 
     /// The content of a tab.
     interface Content {
@@ -54,6 +61,7 @@ public final class SidePanel extends StackPane {
     private Runnable onOpen = () -> {};
     private Runnable onClose = () -> {};
     private long updatedAtMs;
+    private long pauseMs = UPDATE_MS;
 
     public SidePanel(Sources sources) {
         this.sources = sources;
@@ -198,9 +206,12 @@ public final class SidePanel extends StackPane {
             return;
         }
         boolean movesOn = tab.get() == SideTab.MESSAGES && messages().lagsBehindTheStage();
-        if (movesOn || Math.abs(frameMs - updatedAtMs) >= UPDATE_MS) {
+        if (movesOn || Math.abs(frameMs - updatedAtMs) >= pauseMs) {
             updatedAtMs = frameMs;
+            long beganNanos = System.nanoTime();
             update();
+            long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+            pauseMs = Math.clamp(tookMs * PAUSE_PER_WORK, UPDATE_MS, UPDATE_MS_MAX);
         }
     }
 
