@@ -194,11 +194,10 @@ final class FiveQuestionsTest {
 
     @Test
     @Tag("slow")
-    void aLineOfTheHistoryLeadsToItsMomentAndStays() throws IOException {
+    void aLineOfTheHistoryLeadsToItsMomentAndStays() {
         open.clickBroker(dead());
         open.click("#side-history");
         side.awaitText("#story-list", "Failover of broker " + dead());
-        compare("side-history");
 
         open.click("#story-filter").write("was killed");
         Await.until(

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vitrine.engine.event.Event;
 import dev.vitrine.model.projection.snapshot.Incident;
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.model.projection.snapshot.Subject;
-import dev.vitrine.picture.gallery.Exhibit;
-import dev.vitrine.picture.gallery.Exhibits;
+import dev.vitrine.picture.gallery.InsightExhibits;
 import dev.vitrine.ui.common.WindowPreferences;
 import dev.vitrine.ui.run.RunIncidents;
 import dev.vitrine.ui.run.TimeTravel;
@@ -29,8 +29,8 @@ final class TroubleChipTest {
         return Fx.on(() -> {
             WindowParts window =
                     CannedWindow.of(width, 720, 100, projector, WindowPreferences.Look.DARK);
-            Exhibit loop = loop();
-            window.show(loop.snapshot(), loop.nowMs());
+            Snapshot loop = loop();
+            window.show(loop, loop.atMs());
             CannedWindow.settle(window);
             try {
                 return look.apply(window);
@@ -40,11 +40,8 @@ final class TroubleChipTest {
         });
     }
 
-    private static Exhibit loop() {
-        return Exhibits.all().stream()
-                .filter(each -> each.fullName().equals("why-loop"))
-                .findFirst()
-                .orElseThrow();
+    private static Snapshot loop() {
+        return InsightExhibits.snapshotOf("loop");
     }
 
     private static MenuButton chip(WindowParts window) {
@@ -54,7 +51,7 @@ final class TroubleChipTest {
     @Test
     void pressingItShowsTheMomentWhenItBegan() {
         Incident began =
-                Fx.on(TroubleChipTest::loop).snapshot().diagnostics().incidents().stream()
+                loop().diagnostics().incidents().stream()
                         .filter(each -> each.kind() == Incident.Kind.REBALANCE_LOOP)
                         .findFirst()
                         .orElseThrow();
@@ -95,15 +92,15 @@ final class TroubleChipTest {
                         1_440,
                         false,
                         window -> {
-                            Exhibit loop = loop();
+                            Snapshot loop = loop();
                             TimeTravel travel = window.travel();
                             travel.recording().add(new Event.MetadataLogMoved(1, 0, 1, 1));
                             travel.recording()
-                                    .add(new Event.MetadataLogMoved(1, loop.nowMs(), 2, 2));
+                                    .add(new Event.MetadataLogMoved(1, loop.atMs(), 2, 2));
                             RunIncidents incidents =
                                     new RunIncidents(
                                             travel,
-                                            loop::snapshot,
+                                            () -> loop,
                                             window.model(),
                                             window.notifications());
                             incidents.update();
@@ -113,7 +110,7 @@ final class TroubleChipTest {
                             assertThat(travel.pastMs().orElseThrow())
                                     .as("there is none before")
                                     .isEqualTo(began);
-                            assertThat(began).isPositive().isLessThan(loop.nowMs());
+                            assertThat(began).isPositive().isLessThan(loop.atMs());
                             return travel.isPast();
                         });
         assertThat(past).isTrue();

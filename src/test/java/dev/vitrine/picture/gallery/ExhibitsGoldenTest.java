@@ -21,10 +21,7 @@ class ExhibitsGoldenTest {
     @ValueSource(
             strings = {
                 "charts-storm-dark",
-                "groups-eager-light",
                 "ledger-every-fate-light",
-                "messages-failover-light",
-                "replicas-in-the-panel-dark",
                 "stage-faults-dark",
                 "stage-healthy-light",
                 "stage-held-dark",

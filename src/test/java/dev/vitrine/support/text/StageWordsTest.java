@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,8 +32,12 @@ final class StageWordsTest {
                         .readTree(
                                 Path.of("src/main/resources/dev/vitrine/support/text/de.json")
                                         .toFile());
-        SourceTexts.in(Path.of("src/main/java/dev/vitrine/picture"))
-                .uses()
+        Path picture = Path.of("src/main/java/dev/vitrine/picture");
+        // The side panel has room to say what a word means.
+        Set<Object> ofPanel = new HashSet<>(SourceTexts.in(picture.resolve("details")).uses());
+        ofPanel.addAll(SourceTexts.in(picture.resolve("messages")).uses());
+        SourceTexts.in(picture).uses().stream()
+                .filter(use -> !ofPanel.contains(use))
                 .forEach(use ->
                         ALL.add(
                                 new Said(

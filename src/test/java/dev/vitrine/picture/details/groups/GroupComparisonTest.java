@@ -2,6 +2,7 @@ package dev.vitrine.picture.details.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.paint.FontMeasure;
 import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.gallery.Exhibit;
@@ -74,7 +75,11 @@ class GroupComparisonTest {
     @Test
     void unknownGroupsAreLeftOut() {
         assertThat(words(draw("eager", List.of("shipping")))).isEmpty();
-        assertThat(words(draw("no-group", List.of("billing")))).isEmpty();
+        GroupComparison comparison = new GroupComparison();
+        comparison.compare(List.of("billing"));
+        DrawingInput empty =
+                new DrawingInput(Snapshot.EMPTY, 0, WIDTH, HEIGHT, 0, null, Theme.DARK.palette());
+        assertThat(words(Fx.on(() -> comparison.draw(empty, new FontMeasure())))).isEmpty();
     }
 
     /// Seconds would mislead: a short stop of all partitions would look best.

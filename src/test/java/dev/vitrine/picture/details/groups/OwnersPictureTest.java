@@ -133,10 +133,12 @@ class OwnersPictureTest {
 
     @Test
     void theWheelNarrowsTheSpanAroundNow() {
-        assertThat(draw("eager").labels()).extracting(Shape.Label::text).contains("00:10");
+        assertThat(draw("eager").labels())
+                .extracting(Shape.Label::text)
+                .contains("00:10", "last 20 s");
         assertThat(view.moved(new Gesture(Gesture.Kind.ZOOM, 600, 200, 0, 200))).isTrue();
         Drawing near = draw("eager");
-        assertThat(near.labels()).extracting(Shape.Label::text).contains("last 4.1 s");
+        assertThat(near.labels()).extracting(Shape.Label::text).contains("last 2.7 s");
         assertThat(near.labels()).extracting(Shape.Label::text).doesNotContain("00:10");
         view.moved(new Gesture(Gesture.Kind.ZOOM, 600, 200, 0, 10_000));
         draw("eager");

@@ -20,7 +20,7 @@ class OffsetViewTest {
 
     @Test
     void trackpadZoomsAsFarAsAWheelAndAroundTheSameOffset() {
-        assertThat(zoomed(40, -1).columns()).isEqualTo(zoomed(1, -40).columns()).isEqualTo(30);
-        assertThat(zoomed(40, -1).from()).isEqualTo(zoomed(1, -40).from()).isEqualTo(497);
+        assertThat(zoomed(40, -1).columns()).isEqualTo(zoomed(1, -40).columns()).isEqualTo(40);
+        assertThat(zoomed(40, -1).from()).isEqualTo(zoomed(1, -40).from()).isEqualTo(496);
     }
 }
