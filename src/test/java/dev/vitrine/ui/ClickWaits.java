@@ -122,8 +122,12 @@ final class ClickWaits implements AutoCloseable {
                     "a lesson is ready",
                     began,
                     () ->
-                            window.lesson().lessonProperty().get() instanceof Lesson it
-                                    && it.id().equals(id)
+                            window.lesson()
+                                            .lessonProperty()
+                                            .map(Lesson::id)
+                                            .orElse("")
+                                            .getValue()
+                                            .equals(id)
                                     && !window.lesson().narrationProperty().get().isEmpty());
             time("glossary", command("show-words"), () -> window.glossary().isVisible());
             press(command("dismiss"));
