@@ -174,13 +174,13 @@ final class LessonControlsTest {
     }
 
     @Test
-    void viewBelowTheStageShowsWhatTheStepSelects() {
+    void sidePanelShowsWhatTheStepSelects() {
         inWindow(window -> {
             Subject second = new Subject.OfPartition("orders", 2);
-            window.layout().follow(new ViewDirective.Resolved(second, List.of(), "", "microscope"));
+            window.follow(new ViewDirective.Resolved(second, List.of(), "", "microscope"));
             CannedWindow.show(window);
 
-            DrawingView logs = (DrawingView) window.scene().lookup("#lesson-picture");
+            DrawingView logs = (DrawingView) window.scene().lookup("#details-replicas");
             assertThat(logs.selectionProperty().get()).isEqualTo(second);
         });
     }

@@ -66,6 +66,9 @@ final class MadeUpLanguageTest {
     /// The settings and calls at the end of a line of an account, as a program spells them.
     private static final Pattern CALLS = Pattern.compile(" \\[[\\w.()]+(, [\\w.()]+)*]$");
 
+    /// A line with a command, in the console or in the tip of an action.
+    private static final Pattern KAFKA_COMMAND = Pattern.compile("(?m)^kafka-[a-z-]+ .*$");
+
     /// Settings, constants, ids and API names, and words that are cut off.
     private static final Pattern IDENTIFIER = Pattern.compile(".*([\\d._=…]|[a-z][A-Z]).*");
 
@@ -147,7 +150,7 @@ final class MadeUpLanguageTest {
         open.click("#tab-charts");
         texts.addAll(look(open));
         open.click("#tab-console");
-        look(open).stream().filter(text -> !text.startsWith("kafka-")).forEach(texts::add);
+        texts.addAll(look(open));
     }
 
     private static List<String> look(OpenWindow open) {
@@ -189,7 +192,8 @@ final class MadeUpLanguageTest {
     private static List<String> englishWords(
             Set<String> texts, Set<String> names, List<String> untranslated) {
         Map<String, String> english = new TreeMap<>();
-        for (String text : texts) {
+        for (String whole : texts) {
+            String text = KAFKA_COMMAND.matcher(whole).replaceAll("");
             if (text.endsWith("…")
                     && untranslated.stream()
                             .anyMatch(known ->

@@ -29,7 +29,9 @@ final class ScreenTexts {
     }
 
     static List<String> all(Node root) {
-        return new ScreenTexts(root, node -> true).texts;
+        // JavaFX gives each tab a button that closes it, and names it itself. It is never shown.
+        return new ScreenTexts(root, node -> !node.getStyleClass().contains("tab-close-button"))
+                .texts;
     }
 
     static List<String> visible(Node root) {

@@ -2,6 +2,7 @@ package dev.vitrine.ui;
 
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.recording.Recording;
+import dev.vitrine.lesson.ViewDirective;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.StageLayout;
@@ -94,6 +95,12 @@ final class WindowParts implements AutoCloseable {
     /// Gives the stage the records of a canned moment.
     void setContents(RecordContents contents) {
         window.view.layout().setContents(contents);
+    }
+
+    /// Applies a step's view directive to the panels and to the lesson view, as a lesson does.
+    void follow(ViewDirective.Resolved directive) {
+        window.stillPanels().follow(directive);
+        layout().follow(directive);
     }
 
     Playback playback() {
