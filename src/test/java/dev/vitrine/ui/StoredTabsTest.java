@@ -33,6 +33,8 @@ final class StoredTabsTest {
         assertThat(openTabs(preferences))
                 .as("at the next start")
                 .containsExactly("tab-" + expected);
+        assertThat(preferences.tab()).isEqualTo(stored);
+        assertThat(preferences.isOpen("bottom")).isTrue();
     }
 
     @Test

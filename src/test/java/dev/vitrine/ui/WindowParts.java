@@ -55,6 +55,7 @@ final class WindowParts implements AutoCloseable {
         for (String panel : List.of("left", "right", "bottom", "metrics")) {
             preferences.open(panel, true);
         }
+        preferences.tab("charts");
         preferences.sideTab("details");
         preferences.sideWidth(380);
         preferences.drawerHeight(160);

@@ -176,11 +176,13 @@ public final class Panels {
     }
 
     private void followPreferences() {
-        boolean hasView = preferences.isOpen(nameOf(Side.BOTTOM));
-        Optional<Place> moved =
-                Place.named(preferences.tab()).filter(_ -> preferences.sideTab().isEmpty());
+        // An earlier version had these views below the stage. Its settings stay as they are.
+        Optional<Place> moved = Place.named(preferences.tab());
+        boolean opensMoved =
+                preferences.isOpen(nameOf(Side.BOTTOM)) && preferences.sideTab().isEmpty();
         for (Side side : SIDES) {
-            openOf(side).set(preferences.isOpen(nameOf(side)));
+            boolean hasMoved = side == Side.BOTTOM && moved.isPresent();
+            openOf(side).set(preferences.isOpen(nameOf(side)) && !hasMoved);
             openOf(side)
                     .subscribe((_, isOpen) -> {
                         if (!isTemporary && (side != Side.RIGHT || !isOpen || tabs.isSideKept())) {
@@ -199,9 +201,8 @@ public final class Panels {
         drawer.openProperty()
                 .subscribe((_, _) -> preferences.tab(drawer.shownProperty().getValue()));
         tabs.side().tabProperty().subscribe((_, now) -> preferences.sideTab(now.id()));
-        if (hasView && moved.isPresent()) {
-            // An earlier version had this view open below the stage.
-            drawer.openProperty().set(false);
+        if (opensMoved && moved.isPresent()) {
+            preferences.sideTab(moved.get().tab.id());
             tabs.side().open(moved.get().tab);
         }
     }
