@@ -24,7 +24,6 @@ import dev.vitrine.picture.frames.grid.GridButton;
 import dev.vitrine.picture.frames.grid.GridFrame;
 import dev.vitrine.picture.frames.grid.GridModel;
 import dev.vitrine.picture.frames.parts.StageButton;
-import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.motion.StageMotion;
 import dev.vitrine.picture.motion.records.RecordDots;
 import dev.vitrine.picture.motion.timing.RecordFlow.Transfer;
@@ -639,15 +638,13 @@ public final class StageLayout implements DrawingSource {
     }
 
     @Override
-    public boolean isMoving() {
-        return motion.isMoving() || isPulsing() || isWaiting || isBehind || !transfers.isEmpty();
+    public boolean awaitsRecords() {
+        return contents.sendRequests() || contents.version() != drawnContents;
     }
 
-    /// Whether the newest drawing has buttons of the student's turn below the brokers.
-    public boolean hasButtonsBelow() {
-        return staticDrawing != null
-                && TurnButtons.areDrawn(
-                        staticDrawing.scene(), staticDrawing.arrangement().buttons());
+    @Override
+    public boolean isMoving() {
+        return motion.isMoving() || isPulsing() || isWaiting || isBehind || !transfers.isEmpty();
     }
 
     /// Whether controls of the student's turn pulse.

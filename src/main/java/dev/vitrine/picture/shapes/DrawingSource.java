@@ -22,6 +22,11 @@ public interface DrawingSource {
         return describe(input.snapshot());
     }
 
+    /// Whether a drawing or a description has asked for records that the last drawing lacks.
+    default boolean awaitsRecords() {
+        return false;
+    }
+
     /// Whether the next frame differs although the cluster did not change.
     default boolean isMoving() {
         return false;

@@ -162,6 +162,11 @@ public final class SidesLayout implements DrawingSource {
     }
 
     @Override
+    public boolean awaitsRecords() {
+        return left.awaitsRecords() || right.awaitsRecords();
+    }
+
+    @Override
     public boolean isMoving() {
         return left.isMoving() || right.isMoving() || !shown.equals(newest);
     }

@@ -18,6 +18,7 @@ import dev.vitrine.picture.shapes.TextMeasure;
 import dev.vitrine.picture.shapes.WheelSteps;
 import dev.vitrine.ui.theme.LiveText;
 
+import javafx.animation.PauseTransition;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -60,6 +61,9 @@ public final class DrawingView extends Region {
 
     private static final double TIP_DELAY_MS = 350;
     private static final double TIP_BELOW = 16;
+
+    /// How long a description waits for the brokers to read its records.
+    private static final double RECORDS_WAIT_MS = 300;
 
     /// Pixels that a key scrolls, like one notch of the wheel.
     private static final double KEY_STEP = WheelSteps.NOTCH_PIXELS;
@@ -280,6 +284,21 @@ public final class DrawingView extends Region {
     /// Describes the whole view as text, one sentence per line.
     public String description() {
         return source.description(drawingInput(getWidth(), getHeight()));
+    }
+
+    /// Passes the [#description] of this moment on. It names records that have no cell, so it may
+    /// first have to wait for them.
+    public void describeTo(Consumer<String> reader) {
+        DrawingSource described = source;
+        DrawingInput moment = drawingInput(getWidth(), getHeight());
+        String first = described.description(moment);
+        if (!described.awaitsRecords()) {
+            reader.accept(first);
+            return;
+        }
+        PauseTransition reading = new PauseTransition(Duration.millis(RECORDS_WAIT_MS));
+        reading.setOnFinished(_ -> reader.accept(described.description(moment)));
+        reading.play();
     }
 
     /// Computes the description only when a screen reader asks, because it needs a layout of its

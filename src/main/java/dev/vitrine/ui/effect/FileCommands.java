@@ -88,11 +88,9 @@ public record FileCommands(
         commands.on(Command.COPY_SENTENCE)
                 .runs(() -> copy(sentence.get()))
                 .when(() -> !sentence.get().isEmpty());
-        // The first description requests the records that have no cell. They arrive while the menu
-        // is open.
         commands.on(Command.COPY_PICTURE)
-                .runs(() -> copy(stage.get().orElseThrow().description()))
-                .when(() -> stage.get().filter(it -> !it.description().isEmpty()).isPresent());
+                .runs(() -> stage.get().orElseThrow().describeTo(this::copy))
+                .when(() -> stage.get().isPresent());
         commands.on(Command.COPY_ADDRESS).runs(tools::copyAddress).when(tools::hasAddress);
     }
 

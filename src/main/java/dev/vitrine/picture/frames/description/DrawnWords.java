@@ -37,7 +37,13 @@ final class DrawnWords {
     /// Labels that are nearer than this stand in one line, or make one phrase.
     private static final double NEAR_PIXELS = 6;
 
+    private static final double BAND_HEIGHT = 32;
+
     private final List<DrawnElement> elements;
+
+    /// The elements by the horizontal bands that they reach, so that a label is compared with few.
+    private final Map<Integer, List<DrawnElement>> bands = new HashMap<>();
+
     private final Snapshot snapshot;
     private final Set<String> names;
     private final IdentityHashMap<DrawnElement, List<Shape.Label>> labels = new IdentityHashMap<>();
@@ -53,7 +59,16 @@ final class DrawnWords {
                                         || each.value() instanceof SignMeaning
                                         || isCard(each))
                         .toList();
+        for (DrawnElement each : elements) {
+            for (int i = band(each.bounds().y()); i <= band(each.bounds().bottom()); i++) {
+                bands.computeIfAbsent(i, _ -> new ArrayList<>()).add(each);
+            }
+        }
         labels(drawing.shapes()).forEach(this::assign);
+    }
+
+    private static int band(double y) {
+        return (int) Math.floor(y / BAND_HEIGHT);
     }
 
     private static boolean isCard(DrawnElement element) {
@@ -72,11 +87,11 @@ final class DrawnWords {
     }
 
     private void assign(Shape.Label label) {
+        double x = label.box().centreX();
+        double y = label.box().centreY();
         List<DrawnElement> around =
-                elements.stream()
-                        .filter(each ->
-                                each.bounds()
-                                        .contains(label.box().centreX(), label.box().centreY()))
+                bands.getOrDefault(band(y), List.of()).stream()
+                        .filter(each -> each.bounds().contains(x, y))
                         .toList();
         boolean isSaid =
                 around.stream()

@@ -28,6 +28,7 @@ import dev.vitrine.picture.words.NodeStateText;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -338,11 +339,14 @@ public final class StageDescription {
         sentences.add(names.of(thing), own);
         String name =
                 scene.has(Feature.GROUP_FRAMES) ? names.of(thing) : scene.nameOf(group.name());
+        Map<TopicPartition, List<Clause>> byPartition = new HashMap<>();
+        for (Clause each : all) {
+            for (TopicPartition id : each.partitions()) {
+                byPartition.computeIfAbsent(id, _ -> new ArrayList<>()).add(each);
+            }
+        }
         for (PartitionView partition : partitions.stream().limit(PARTITIONS_MAX).toList()) {
-            List<Clause> here =
-                    all.stream()
-                            .filter(each -> each.partitions().contains(partition.id()))
-                            .toList();
+            List<Clause> here = byPartition.getOrDefault(partition.id(), List.of());
             sentences.add(
                     say("%s in %s", name, partition.id()), progress(group, partition.id(), here));
         }

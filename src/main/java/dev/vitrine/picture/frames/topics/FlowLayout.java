@@ -124,6 +124,11 @@ public final class FlowLayout implements DrawingSource {
     }
 
     @Override
+    public boolean awaitsRecords() {
+        return isWaiting;
+    }
+
+    @Override
     public boolean isMoving() {
         return isWaiting;
     }
