@@ -63,10 +63,15 @@ public final class HeadlessDrawing {
 
     /// Draws on the JavaFX thread, and waits for the result.
     public static <T> T of(Supplier<T> picture) {
+        return of(picture, () -> {});
+    }
+
+    /// @param meanwhile runs on the caller's thread, while the JavaFX thread draws
+    public static <T> T of(Supplier<T> picture, Runnable meanwhile) {
+        CompletableFuture<T> drawn = CompletableFuture.supplyAsync(picture, Platform::runLater);
+        meanwhile.run();
         try {
-            return CompletableFuture.supplyAsync(picture, Platform::runLater)
-                    .orTimeout(PICTURE_MS_MAX, TimeUnit.MILLISECONDS)
-                    .join();
+            return drawn.orTimeout(PICTURE_MS_MAX, TimeUnit.MILLISECONDS).join();
         } catch (CompletionException e) {
             throw new IllegalStateException("the picture cannot be drawn", e);
         }

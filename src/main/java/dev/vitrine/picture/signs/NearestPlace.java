@@ -7,7 +7,6 @@ import dev.vitrine.picture.shapes.TakenPlaces;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /// Finds the place for a label that has a point and no lines to stand in. The label covers no text,
@@ -40,12 +39,8 @@ record NearestPlace(TakenPlaces taken) {
         List<Box> shapes = taken.signsIn(reach);
         List<Box> texts = new ArrayList<>(taken.textsIn(reach));
         texts.addAll(taken.reservedIn(reach));
-        ToDoubleFunction<Box> covered =
-                box ->
-                        covered(box, shapes)
-                                + TEXT_WEIGHT * covered(box.inset(-TakenPlaces.APART), texts);
         Box best = wanted;
-        double least = covered.applyAsDouble(wanted);
+        double least = covered(wanted, shapes, texts, Double.MAX_VALUE);
         for (Point move : MOVES) {
             if (least == 0) {
                 break;
@@ -56,18 +51,30 @@ record NearestPlace(TakenPlaces taken) {
                             wanted.y() + move.y(),
                             wanted.width(),
                             wanted.height());
-            if (within.contains(box) && covered.applyAsDouble(box) < least) {
+            double area = within.contains(box) ? covered(box, shapes, texts, least) : least;
+            if (area < least) {
                 best = box;
-                least = covered.applyAsDouble(box);
+                least = area;
             }
         }
         return best;
     }
 
-    private static double covered(Box box, List<Box> obstacles) {
-        return obstacles.stream()
-                .filter(box::overlaps)
-                .mapToDouble(each -> each.intersection(box).area())
-                .sum();
+    /// @param limit the sum may stop here, because a better place is known
+    private static double covered(Box box, List<Box> shapes, List<Box> texts, double limit) {
+        double ofTexts =
+                TEXT_WEIGHT * covered(box.inset(-TakenPlaces.APART), texts, limit / TEXT_WEIGHT);
+        return ofTexts > limit ? ofTexts : ofTexts + covered(box, shapes, limit - ofTexts);
+    }
+
+    private static double covered(Box box, List<Box> obstacles, double limit) {
+        double area = 0;
+        for (int i = 0; i < obstacles.size() && area <= limit; i++) {
+            Box each = obstacles.get(i);
+            if (box.overlaps(each)) {
+                area += each.intersection(box).area();
+            }
+        }
+        return area;
     }
 }

@@ -81,7 +81,7 @@ public final class Language {
         int from = 0;
         int next = 0;
         int last = 0;
-        while (part.find()) {
+        while (findsPart(part, template, from)) {
             text.append(template, from, part.start());
             from = part.end();
             if (part.group(3) == null) {
@@ -93,6 +93,19 @@ public final class Language {
             }
         }
         return text.append(template, from, template.length()).toString();
+    }
+
+    /// Like [Matcher#find], which would try the pattern at each letter. A layout of the stage fills
+    /// thousands of templates.
+    private static boolean findsPart(Matcher part, String template, int from) {
+        for (int at = from; at < template.length(); at++) {
+            char letter = template.charAt(at);
+            if ((letter == '%' || letter == '{')
+                    && part.region(at, template.length()).lookingAt()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private String text(@Nullable Object value) {

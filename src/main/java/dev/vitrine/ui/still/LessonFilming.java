@@ -23,6 +23,7 @@ import dev.vitrine.picture.messages.EpisodeSequence;
 import dev.vitrine.picture.messages.Sequence;
 import dev.vitrine.picture.playback.Direction;
 import dev.vitrine.picture.playback.EpisodePaces;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.picture.words.History;
 import dev.vitrine.presenter.LessonModel;
@@ -64,6 +65,9 @@ public class LessonFilming extends LessonMoments {
 
     /// Whether the cluster has acted since the last moment.
     private boolean hasActed;
+
+    /// Adds the newest frame to the page.
+    private Runnable addDrawn = () -> {};
 
     /// @param next another audience to which all calls are forwarded
     public LessonFilming(Audience next, PlayedLesson played, LessonLibrary library) {
@@ -161,19 +165,19 @@ public class LessonFilming extends LessonMoments {
         }
         HeadlessDrawing.run(() -> hidePorts(frames.model()));
         HeadlessDrawing.run(() -> page.setMessages(messagesIn(state.left())));
+        List<Frame> clip = before != null && hasActed ? clip(new RunSpan(before, now)) : List.of();
         // The wide stage comes first, because only its cards move from their former places.
         for (PageFormat format :
                 hasActed ? PageFormat.values() : new PageFormat[] {PageFormat.WIDE}) {
             HeadlessDrawing.run(() -> frames.use(format));
-            if (before != null && hasActed) {
-                film(new RunSpan(before, now), format);
-            }
+            film(clip, format);
             HeadlessDrawing.run(() -> frames.show(state.left(), state.right()));
-
             for (int i = 0; before != null && i < LAYOUT_FRAMES; i++) {
-                addFrame(format, HeadlessDrawing.of(frames::next));
+                drawNext(format, () -> {});
             }
         }
+        addDrawn.run();
+        addDrawn = () -> {};
     }
 
     /// The messages of the newest episode in which the step's subject takes part; null for none.
@@ -186,26 +190,49 @@ public class LessonFilming extends LessonMoments {
                 .orElse(null);
     }
 
-    void film(RunSpan span, PageFormat format) {
+    /// The frames of the step, for both formats.
+    List<Frame> clip(RunSpan span) {
         Lesson lesson = played.lesson();
         Direction direction = Direction.ofStep(lesson, lesson.stepNumbers().indexOf(step));
         if (direction.pace() == Pace.WAIT) {
             page.waitAtPhases();
         }
-        HeadlessDrawing.run(frames::beginClip);
-        played.clip(span)
-                .frames(direction, paces, RunPart.FRAME_MS)
-                .forEach(frame -> {
-                    HeadlessDrawing.run(() -> frames.show(frame));
-                    if (frame.frameMs() == 0 && format == PageFormat.NARROW) {
-                        var _ = HeadlessDrawing.of(() -> frames.still(format));
-                    }
-                    addFrame(format, HeadlessDrawing.of(frames::next));
-                });
+        return played.clip(span).frames(direction, paces, RunPart.FRAME_MS).toList();
     }
 
-    void addFrame(PageFormat format, Drawing frame) {
-        page.addFrame(format, frame, frames.shown());
+    private void film(List<Frame> clip, PageFormat format) {
+        if (!clip.isEmpty()) {
+            HeadlessDrawing.run(frames::beginClip);
+        }
+        for (Frame frame : clip) {
+            drawNext(
+                    format,
+                    () -> {
+                        frames.show(frame);
+                        if (frame.frameMs() == 0 && format == PageFormat.NARROW) {
+                            var _ = frames.still(format);
+                        }
+                    });
+        }
+    }
+
+    /// Draws a frame on the JavaFX thread. Meanwhile this thread adds the one before to the page.
+    ///
+    /// @param prepare runs on the JavaFX thread first
+    private void drawNext(PageFormat format, Runnable prepare) {
+        Drawing drawing =
+                HeadlessDrawing.of(
+                        () -> {
+                            prepare.run();
+                            return frames.next();
+                        },
+                        addDrawn);
+        Frame shown = frames.shown();
+        addDrawn = () -> addFrame(format, drawing, shown);
+    }
+
+    void addFrame(PageFormat format, Drawing drawing, Frame shown) {
+        page.addFrame(format, drawing, shown);
     }
 
     @Override

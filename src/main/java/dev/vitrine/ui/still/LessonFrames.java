@@ -143,7 +143,9 @@ final class LessonFrames implements DrawingSource {
     /// Advances the time by one frame, and draws that frame.
     Drawing next() {
         frameMs += RunPart.FRAME_MS;
-        return draw(DrawingInput.TRAVEL_MS);
+        DrawingInput input = prepare(DrawingInput.TRAVEL_MS);
+        Drawing drawn = source().draw(input, measure);
+        return source().awaitsRecords() ? settled(input) : drawn;
     }
 
     /// Sets the format of the next frames, and takes the options of the model's step.
@@ -156,22 +158,21 @@ final class LessonFrames implements DrawingSource {
     /// Draws the stage with no animation in progress. The next frames begin from this picture.
     Drawing still(PageFormat in) {
         use(in);
-        return draw(0);
+        return settled(prepare(0));
     }
 
-    private Drawing draw(double travelMs) {
+    private Drawing settled(DrawingInput input) {
+        return StillRecords.settled(() -> source().draw(input, measure));
+    }
+
+    /// Gives the shown frame to the layouts, and returns their input.
+    private DrawingInput prepare(double travelMs) {
         Frame now = shown.at(shown.frameMs(), frameMs);
         var _ = layout.show(now);
         if (sides != null && now.right() != null) {
             var _ = sides.showRight(now.right());
         }
-        DrawingInput input =
-                input(
-                        format.width(),
-                        format.height(right != null),
-                        travelMs,
-                        Theme.LIGHT.palette());
-        return StillRecords.settled(() -> source().draw(input, measure));
+        return input(format.width(), format.height(right != null), travelMs, Theme.LIGHT.palette());
     }
 
     /// The picture in words.

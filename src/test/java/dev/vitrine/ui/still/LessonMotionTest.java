@@ -11,6 +11,7 @@ import dev.vitrine.lesson.Lesson.Step;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.paint.HeadlessDrawing;
 import dev.vitrine.picture.DrawingFile;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.run.player.Audience;
 
@@ -69,7 +70,7 @@ final class LessonMotionTest {
                         }
 
                         @Override
-                        void addFrame(PageFormat format, Drawing frame) {
+                        void addFrame(PageFormat format, Drawing frame, Frame shown) {
                             if (format == PageFormat.WIDE) {
                                 measure.of(frame)
                                         .forEach(it ->

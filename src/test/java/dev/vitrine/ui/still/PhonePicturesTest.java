@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vitrine.Sweep;
 import dev.vitrine.export.slide.PlayedLesson;
 import dev.vitrine.export.slide.StoredLesson.Source;
-import dev.vitrine.export.web.PageFormat;
 import dev.vitrine.lesson.Lesson;
 import dev.vitrine.lesson.file.LessonLibrary;
 import dev.vitrine.paint.HeadlessDrawing;
+import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.run.RunSpan;
 import dev.vitrine.run.player.Audience;
 import dev.vitrine.support.text.Language;
@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// A phone shows what the texts of each shipped lesson name, in full. `-Dlessons=epochs,racks`
@@ -52,7 +53,9 @@ final class PhonePicturesTest {
             LessonFilming filming =
                     new LessonFilming(new Audience() {}, played, library) {
                         @Override
-                        void film(RunSpan span, PageFormat format) {}
+                        List<Frame> clip(RunSpan span) {
+                            return List.of();
+                        }
                     };
 
             assertThat(played.play(filming).broken()).isEmpty();
