@@ -1,5 +1,8 @@
 package dev.vitrine.cli;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.vitrine.cli.LessonsAtOnce.Job;
 import dev.vitrine.cli.pictures.KeptPictures;
 import dev.vitrine.cli.pictures.Variation;
 import dev.vitrine.cli.pictures.WrittenPictures;
@@ -31,6 +34,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,15 +64,15 @@ record LessonRun(
     /// @param err gets failures
     record Output(PrintWriter text, PrintWriter notes, PrintWriter err) {}
 
+    private interface FirstRun {
+        LessonOutcome call() throws InterruptedException;
+    }
+
     /// @param isAlone whether the command names only this lesson
     LessonResult play(Lesson read, ChosenLessons.Chosen chosen, boolean isAlone, Output to)
             throws InterruptedException {
         LessonLibrary library = chosen.library();
-        Lesson lesson = read;
-        if (solution != null && read.isPuzzle()) {
-            PuzzleLessons of = new PuzzleLessons(read);
-            lesson = of.prevention(of.puzzle().solutions().getFirst());
-        }
+        Lesson lesson = solution != null && read.isPuzzle() ? preventionOf(read) : read;
         Map<String, String> values = solution == null ? null : solution(lesson, solution);
         TextLesson text = new TextLesson(to.text, values);
         if (pictures.areWanted()) {
@@ -87,14 +91,26 @@ record LessonRun(
                         kept.compare(taken);
                     }
                 };
+        FirstRun first =
+                () ->
+                        pictures.areWanted() || checksReferences
+                                ? playAndDraw(
+                                        lesson,
+                                        library,
+                                        text,
+                                        take,
+                                        checksReferences ? drawn : null)
+                                : play(lesson, text);
+        // The lessons of a suite use all cores already.
+        boolean isTwiceAtOnce = isAlone && written != null && kept == null;
         LessonOutcome outcome =
-                pictures.areWanted() || checksReferences
-                        ? playAndDraw(lesson, library, text, take, checksReferences ? drawn : null)
-                        : play(lesson, text);
+                isTwiceAtOnce
+                        ? playTwiceAtOnce(first, lesson, library, values, requireNonNull(written))
+                        : playFirst(first, written);
         if (kept != null) {
             kept.alignSteps(outcome.broken().isEmpty());
         }
-        if (outcome.passed()) {
+        if (outcome.passed() && !isTwiceAtOnce) {
             outcome = findChance(lesson, library, values, outcome, written, kept);
         }
         if (lesson.isPuzzle() && playsAllOfPuzzle) {
@@ -109,6 +125,62 @@ record LessonRun(
         LessonResult result =
                 LessonResult.of(read.id(), outcome, checksReferences, drawn.failures());
         return kept == null ? result : judge(kept, result, to);
+    }
+
+    private static Lesson preventionOf(Lesson puzzle) {
+        PuzzleLessons of = new PuzzleLessons(puzzle);
+        return of.prevention(of.puzzle().solutions().getFirst());
+    }
+
+    private static LessonOutcome playFirst(FirstRun first, @Nullable WrittenPictures written)
+            throws InterruptedException {
+        boolean hasPassed = false;
+        try {
+            LessonOutcome outcome = first.call();
+            hasPassed = outcome.passed();
+            return outcome;
+        } finally {
+            if (written != null) {
+                written.endFirstRun(hasPassed);
+            }
+        }
+    }
+
+    /// Plays the run that looks for chance beside the first one.
+    private LessonOutcome playTwiceAtOnce(
+            FirstRun first,
+            Lesson lesson,
+            LessonLibrary library,
+            @Nullable Map<String, String> values,
+            WrittenPictures written)
+            throws InterruptedException {
+        List<Job<LessonOutcome>> runs =
+                List.of(
+                        new Job<>("run 1", () -> playFirst(first, written)),
+                        new Job<>(
+                                "run 2",
+                                () -> playAgain(lesson, library, values, written::compare)));
+        List<LessonOutcome> both = new ArrayList<>();
+        Texts.lock(library.phrases());
+        try {
+            new LessonsAtOnce(new PrintWriter(Writer.nullWriter()), 0, runs.size())
+                    .play(runs, both::add);
+        } finally {
+            Texts.unlock();
+        }
+        return both.getFirst().passed() && !both.getLast().passed()
+                ? both.getFirst().and(runs.getLast().id(), both.getLast())
+                : both.getFirst();
+    }
+
+    private LessonOutcome playAgain(
+            Lesson lesson,
+            LessonLibrary library,
+            @Nullable Map<String, String> values,
+            Consumer<Screenshot> take)
+            throws InterruptedException {
+        TextLesson silent = new TextLesson(new PrintWriter(Writer.nullWriter()), values);
+        return playAndDraw(lesson, library, silent, take, null);
     }
 
     /// Plays the lesson again, to find what does not repeat in its pictures.
@@ -130,10 +202,10 @@ record LessonRun(
                 break;
             }
             LessonOutcome further =
-                    playAndDraw(
+                    playAgain(
                             lesson,
                             library,
-                            new TextLesson(new PrintWriter(Writer.nullWriter()), values),
+                            values,
                             again -> {
                                 if (first != null) {
                                     first.compare(again);
@@ -141,8 +213,7 @@ record LessonRun(
                                 if (kept != null) {
                                     kept.confirm(again);
                                 }
-                            },
-                            null);
+                            });
             if (!further.passed()) {
                 return outcome.and("run " + (run + 2), further);
             }

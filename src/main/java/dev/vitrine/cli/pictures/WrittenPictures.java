@@ -11,15 +11,19 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// The folder of `play --shots`. It gets the pictures of one run, and what differs from them in a
-/// second one.
+/// second one. The two runs may have their own threads.
 public final class WrittenPictures {
     private final Path folder;
     private final SortedMap<String, Variation> varies = new TreeMap<>();
+    private final Set<String> names = new HashSet<>();
     private int count;
+    private boolean hasFirstRunEnded;
 
     /// Makes the folder.
     ///
@@ -47,25 +51,60 @@ public final class WrittenPictures {
         OutputCheck.require(OutputKind.PNG, files.picture());
         PictureTextFile.write(taken.text(), files.text());
         PictureFiles.write(taken.picture(), files.picture());
-        count++;
+        synchronized (this) {
+            count++;
+            names.add(taken.name());
+            notifyAll();
+        }
     }
 
-    /// Takes a picture of the second run.
+    /// @param hasPassed false if the lesson has failed. Then it does not matter what varies
+    public synchronized void endFirstRun(boolean hasPassed) {
+        hasFirstRunEnded = true;
+        if (!hasPassed) {
+            names.clear();
+            varies.clear();
+        }
+        notifyAll();
+    }
+
+    /// Takes a picture of the second run. Waits until the first run has come as far.
     public void compare(Screenshot again) {
+        if (!awaitWritten(again.name())) {
+            return;
+        }
         PictureFiles files = new PictureFiles(folder, again.name());
         PictureTextFile.read(files.text())
                 .map(text -> Variation.between(text, PictureFiles.read(files.picture()), again))
                 .filter(each -> !each.isEmpty())
-                .ifPresent(each -> varies.put(again.name(), Variation.NONE.and(each)));
+                .ifPresent(each -> note(again.name(), each));
+    }
+
+    private synchronized boolean awaitWritten(String name) {
+        try {
+            while (!names.contains(name) && !hasFirstRunEnded) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            // The next wait of the player ends the lesson.
+            Thread.currentThread().interrupt();
+        }
+        return names.contains(name);
+    }
+
+    private synchronized void note(String name, Variation found) {
+        if (names.contains(name)) {
+            varies.put(name, Variation.NONE.and(found));
+        }
     }
 
     /// Stores what varies beside the pictures, and returns it.
-    public SortedMap<String, Variation> finish() {
+    public synchronized SortedMap<String, Variation> finish() {
         VariationsFile.write(varies, folder);
         return varies;
     }
 
-    public int count() {
+    public synchronized int count() {
         return count;
     }
 }
