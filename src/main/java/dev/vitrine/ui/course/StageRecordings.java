@@ -21,6 +21,8 @@ import dev.vitrine.support.failure.Futures;
 import dev.vitrine.ui.common.Commands;
 import dev.vitrine.ui.glossary.RecordedStages;
 
+import javafx.application.Platform;
+
 import org.jspecify.annotations.Nullable;
 
 import java.nio.file.Files;
@@ -88,6 +90,11 @@ public final class StageRecordings implements RecordedStages {
     @Override
     public void read(String name, Consumer<RecordedStage> then) {
         Futures.onSuccess(known.computeIfAbsent(name, this::begin), then);
+    }
+
+    @Override
+    public void goOn(Runnable step) {
+        Platform.runLater(step);
     }
 
     private CompletableFuture<RecordedStage> begin(String name) {

@@ -99,8 +99,8 @@ public final class ViewTabs {
                 .filter(each -> each != null && !each.equals(shown))
                 .forEach(each -> each.setPanel(null));
         side.setVisible(isSideOpen());
-        if (shown != null) {
-            shown.setPanel(isSideOpen() ? side : null);
+        if (shown != null && isSideOpen()) {
+            shown.setPanel(side);
         }
         if (!isSideOpen()) {
             side.closeRecord();

@@ -1,12 +1,12 @@
 package dev.vitrine.ui.glossary;
 
+import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.paint.Theme;
 import dev.vitrine.picture.StageLayout;
 import dev.vitrine.picture.shapes.Box;
 import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.Drawing;
 import dev.vitrine.ui.draw.DrawingView;
-import dev.vitrine.ui.glossary.RecordedStages.RecordedStage;
 
 import javafx.geometry.Orientation;
 import javafx.scene.layout.Region;
@@ -29,7 +29,7 @@ final class PictureView extends Region {
     private final Scale scale = new Scale(1, 1);
     private final double resolution;
 
-    /// Empty until the recording is read.
+    /// Empty until the recording is read, and the size is found.
     private PictureFrame frame;
 
     /// @param resolution window pixels per pixel of this node
@@ -59,16 +59,28 @@ final class PictureView extends Region {
         stages.read(
                 picture.run(),
                 recorded -> {
-                    show(recorded);
-                    onColour.accept(frame.named(picture.references().getFirst()).colour());
+                    layout.setContents(recorded.contents());
+                    Snapshot end = recorded.snapshot();
+                    search(new PictureSearch(picture, layout, end), stages, end, onColour);
                 });
     }
 
-    private void show(RecordedStage recorded) {
-        layout.setContents(recorded.contents());
-        frame = PictureFrame.of(frame.picture(), layout, recorded.snapshot());
+    private void search(
+            PictureSearch sizes, RecordedStages stages, Snapshot end, Consumer<Colour> onColour) {
+        stages.goOn(() -> {
+            if (sizes.step()) {
+                search(sizes, stages, end, onColour);
+            } else {
+                show(sizes.best(), end);
+                onColour.accept(frame.named(frame.picture().references().getFirst()).colour());
+            }
+        });
+    }
+
+    private void show(PictureFrame found, Snapshot end) {
+        frame = found;
         stage.resize(frame.width(), frame.height());
-        stage.show(recorded.snapshot(), recorded.snapshot().atMs());
+        stage.show(end, end.atMs());
         stage.layout();
         requestLayout();
     }

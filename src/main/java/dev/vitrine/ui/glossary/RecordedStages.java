@@ -17,4 +17,10 @@ public interface RecordedStages {
     /// @param name of its file, without the ending
     /// @param then receives it on the JavaFX thread
     void read(String name, Consumer<RecordedStage> then);
+
+    /// Runs the next step of a picture's layout on the JavaFX thread. A window lets its frames and
+    /// the user's input come first.
+    default void goOn(Runnable step) {
+        step.run();
+    }
 }

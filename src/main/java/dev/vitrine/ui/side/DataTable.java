@@ -43,6 +43,10 @@ final class DataTable extends TableView<List<String>> {
 
     private final Consumer<Link> open;
     private final int rowsMax;
+
+    /// All cells share it, because each tooltip has a scene of its own.
+    private final Tooltip tip = new Tooltip();
+
     private double headHeight = HEAD_HEIGHT;
     private Table table = Table.of("", List.of(), List.of());
     private Mentions mentions = new Mentions(Snapshot.EMPTY);
@@ -52,6 +56,7 @@ final class DataTable extends TableView<List<String>> {
         this.rowsMax = rowsMax;
         this.open = open;
         getStyleClass().add("v-data");
+        tip.getStyleClass().add("v-side-tip");
         setFixedCellSize(ROW_HEIGHT);
         setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         setPlaceholder(new Label());
@@ -166,14 +171,14 @@ final class DataTable extends TableView<List<String>> {
     private final class Cell extends TableCell<List<String>, String> {
         private final int column;
         private final HBox labels = new HBox();
-        private final Tooltip tip = new Tooltip();
+        private String tipText = "";
 
         Cell(int column, boolean isNumber) {
             this.column = column;
             labels.setAlignment(isNumber ? Pos.CENTER_RIGHT : Pos.CENTER_LEFT);
             labels.setMinWidth(0);
             labels.prefWidthProperty().bind(widthProperty());
-            tip.getStyleClass().add("v-side-tip");
+            setOnMouseEntered(_ -> tip.setText(tipText));
         }
 
         @Override
@@ -193,8 +198,11 @@ final class DataTable extends TableView<List<String>> {
             labels.getChildren().setAll(piecesOf(row, column).stream().map(this::label).toList());
             setGraphic(labels);
             setAccessibleText(text);
-            tip.setText(row < table.tips().size() ? table.tips().get(row) : text);
-            setTooltip(tip.getText().isEmpty() ? null : tip);
+            tipText = row < table.tips().size() ? table.tips().get(row) : text;
+            setTooltip(tipText.isEmpty() ? null : tip);
+            if (isHover()) {
+                tip.setText(tipText);
+            }
         }
 
         private Label label(Piece piece) {

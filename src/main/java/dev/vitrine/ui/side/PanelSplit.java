@@ -1,6 +1,8 @@
 package dev.vitrine.ui.side;
 
 import javafx.beans.property.DoubleProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Cursor;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
@@ -28,7 +30,7 @@ public final class PanelSplit extends Pane {
     private final double mainWidth;
     private final DoubleProperty chosenWidth;
     private final Region grip = new Region();
-    private @Nullable Region panel;
+    private final ObjectProperty<@Nullable Region> panel = new SimpleObjectProperty<>();
 
     /// @param mainWidth the width that the main part needs to look as usual
     /// @param chosenWidth of the panel, as the user has dragged it; zero for the usual one
@@ -53,13 +55,21 @@ public final class PanelSplit extends Pane {
                     clip.setWidth(now.getWidth());
                     clip.setHeight(now.getHeight());
                 });
-        getChildren().subscribe(() -> main.setClip(panel == null ? null : clip));
+        grip.visibleProperty().bind(panel.flatMap(Region::visibleProperty).orElse(false));
+        grip.visibleProperty()
+                .subscribe(isOpen -> {
+                    main.setClip(isOpen ? clip : null);
+                    requestLayout();
+                });
     }
 
+    /// An invisible panel takes no room. Let it stay here, because JavaFX styles a node again each
+    /// time that it enters the scene.
+    ///
     /// @param next null for none
     public void setPanel(@Nullable Region next) {
-        if (!Objects.equals(next, panel)) {
-            panel = next;
+        if (!Objects.equals(next, panel.get())) {
+            panel.set(next);
             getChildren().retainAll(main);
             if (next != null) {
                 getChildren().addAll(next, grip);
@@ -71,12 +81,13 @@ public final class PanelSplit extends Pane {
     protected void layoutChildren() {
         double width = getWidth();
         double height = getHeight();
-        if (panel == null) {
+        Region open = grip.isVisible() ? panel.get() : null;
+        if (open == null) {
             main.resizeRelocate(0, 0, width, height);
         } else if (width < BESIDE_FROM) {
             double edge = snapSizeY(height * (1 - BELOW_SHARE));
             main.resizeRelocate(0, 0, width, edge);
-            panel.resizeRelocate(0, edge, width, height - edge);
+            open.resizeRelocate(0, edge, width, height - edge);
             grip.resize(0, 0);
         } else {
             double wanted =
@@ -86,7 +97,7 @@ public final class PanelSplit extends Pane {
             double edge = width - wanted < MAIN_MIN ? 0 : snapSizeX(width - wanted);
             // A main part without room keeps a size at which it can be laid out.
             main.resizeRelocate(edge == 0 ? -MAIN_MIN : 0, 0, Math.max(edge, MAIN_MIN), height);
-            panel.resizeRelocate(edge, 0, width - edge, height);
+            open.resizeRelocate(edge, 0, width - edge, height);
             grip.resizeRelocate(edge, 0, GRIP, height);
         }
     }
