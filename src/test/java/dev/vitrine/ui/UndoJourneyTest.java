@@ -7,6 +7,7 @@ import dev.vitrine.model.projection.snapshot.Snapshot.TopicView;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.run.action.ActionLog;
 import dev.vitrine.ui.model.Forms;
+import dev.vitrine.ui.side.Place;
 
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -82,6 +83,7 @@ class UndoJourneyTest {
             open.window().model().selectionProperty().set(new Subject.OfTopic("orders"));
             return true;
         });
+        open.side().show(Place.SETTINGS);
         Await.until("its settings", () -> field(open) != null);
         open.robot.interact(() -> {
             field(open).requestFocus();

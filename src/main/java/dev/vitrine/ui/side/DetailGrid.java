@@ -1,6 +1,8 @@
 package dev.vitrine.ui.side;
 
 import dev.vitrine.model.projection.snapshot.Snapshot.Severity;
+import dev.vitrine.paint.FontMeasure;
+import dev.vitrine.picture.shapes.TextStyle;
 import dev.vitrine.picture.words.Detail;
 import dev.vitrine.picture.words.Link;
 import dev.vitrine.picture.words.Mentions;
@@ -22,12 +24,16 @@ import java.util.function.Consumer;
 /// Labelled values: names on the left, values on the right. The nodes are reused.
 final class DetailGrid extends GridPane {
     private static final double NAME_WIDTH = 124;
-    private static final int NAME_LETTERS_MAX = 17;
+
+    /// As in `panels.css`.
+    private static final double NAME_FONT_SIZE = 13;
+
     private static final Insets BELOW_NAME = new Insets(18, 0, 0, 0);
 
     private record Line(Label name, LinkedLine value) {}
 
     private final List<Line> lines = new ArrayList<>();
+    private final FontMeasure measure = new FontMeasure();
     private final Consumer<Link> open;
 
     DetailGrid(Consumer<Link> open) {
@@ -56,10 +62,14 @@ final class DetailGrid extends GridPane {
         }
     }
 
-    private static void fill(Line line, Detail detail, Mentions mentions) {
+    private void fill(Line line, Detail detail, Mentions mentions) {
         line.name.setText(detail.name());
-        // The name of a setting has no space at which it could wrap. Its value goes below it.
-        boolean isLong = detail.name().length() > NAME_LETTERS_MAX && !detail.name().contains(" ");
+        // The name of a setting cannot wrap. If it is too wide, its value goes below it.
+        double width =
+                measure.width(detail.name(), TextStyle.BODY)
+                        * NAME_FONT_SIZE
+                        / TextStyle.BODY.size();
+        boolean isLong = width > NAME_WIDTH && !detail.name().contains(" ");
         setColumnSpan(line.name, isLong ? 2 : 1);
         setMargin(line.value, isLong ? BELOW_NAME : null);
         line.value.show(
