@@ -30,11 +30,6 @@ public record SettingChange(ChangeableSetting setting, String value) {
         return new SettingChange(read, read.values().getFirst());
     }
 
-    /// `shop linger.ms=5`
-    public String text() {
-        return setting.key() + "=" + value;
-    }
-
     /// The lesson with this value. In a challenge that leaves the setting to the student, it
     /// becomes a part of the solution.
     ///

@@ -48,18 +48,9 @@ public record TimeAxis(
         return right - left;
     }
 
-    public boolean shows(long ms) {
-        return ms >= fromMs && ms <= toMs;
-    }
-
     /// Whether any part of a time span is on the axis.
     public boolean shows(long spanFromMs, long spanToMs) {
         return spanToMs >= fromMs && spanFromMs <= toMs;
-    }
-
-    /// Formats a time since the start of the run, to the millisecond: `00:41.812`.
-    public String exactTime(long ms) {
-        return NumberFormats.minutes(ms - startMs, 3);
     }
 
     /// The time between two ticks.

@@ -1,7 +1,6 @@
 package dev.vitrine.picture.frames;
 
 import dev.vitrine.picture.frames.cards.ReplicaShape;
-import dev.vitrine.picture.frames.parts.TurnButtons;
 import dev.vitrine.picture.frames.wires.Routes;
 import dev.vitrine.picture.motion.episode.Stations;
 import dev.vitrine.picture.scene.StageScene;
@@ -21,11 +20,6 @@ public sealed interface Arrangement permits CardStage, GridStage, FlowStage {
     StageScene scene();
 
     ZoomLevel level();
-
-    /// The cards or columns of the brokers, in the order of their ids.
-    default List<Box> cards() {
-        return List.of();
-    }
 
     /// Where the messages of an episode travel.
     default Stations stations() {
@@ -53,6 +47,4 @@ public sealed interface Arrangement permits CardStage, GridStage, FlowStage {
     default Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {
         return Dimming.of(pointedOut, elements, scene(), List.of(), 0);
     }
-
-    TurnButtons.OnCards buttons();
 }

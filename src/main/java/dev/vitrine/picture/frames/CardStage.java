@@ -137,13 +137,8 @@ public record CardStage(
     }
 
     @Override
-    public List<Box> cards() {
-        return geometry.cards();
-    }
-
-    @Override
     public Stations stations() {
-        return Stations.beside(scene.brokers(), cards());
+        return Stations.beside(scene.brokers(), geometry.cards());
     }
 
     @Override
@@ -163,17 +158,13 @@ public record CardStage(
             new HeldFrames(lines, geometry, scene.nodes(), input.selection())
                     .draw(drawing, input, scene, taken);
         } else if (scene.has(Feature.HELD_COUNTS)) {
-            HeldFrames.countAt(drawing, input.snapshot().traffic(), scene.brokers(), cards());
+            HeldFrames.countAt(
+                    drawing, input.snapshot().traffic(), scene.brokers(), geometry.cards());
         }
     }
 
     @Override
     public Dimming dimming(List<DrawnElement> pointedOut, List<DrawnElement> elements) {
         return Dimming.of(pointedOut, elements, scene, geometry.cards(), geometry.pitch());
-    }
-
-    @Override
-    public TurnButtons.OnCards buttons() {
-        return TurnButtons.OnCards.ALL;
     }
 }

@@ -104,9 +104,4 @@ public record FlowStage(StageScene scene) implements Arrangement {
     public Routes routes() {
         return Routes.NONE;
     }
-
-    @Override
-    public TurnButtons.OnCards buttons() {
-        return TurnButtons.OnCards.NONE;
-    }
 }

@@ -459,8 +459,7 @@ public final class GridStage implements Arrangement {
         return frame.level();
     }
 
-    @Override
-    public List<Box> cards() {
+    private List<Box> cards() {
         return scene.brokers().stream().map(node -> frame.column(node.id())).toList();
     }
 
@@ -497,8 +496,7 @@ public final class GridStage implements Arrangement {
         }
     }
 
-    @Override
-    public TurnButtons.OnCards buttons() {
+    private TurnButtons.OnCards buttons() {
         return scene.isNarrow()
                 ? TurnButtons.OnCards.ALL
                 : TurnButtons.OnCards.BROKERS_AND_PRODUCERS;

@@ -1,8 +1,5 @@
 package dev.vitrine.picture.messages;
 
-import static dev.vitrine.support.text.Texts.english;
-import static dev.vitrine.support.text.Texts.say;
-
 import dev.vitrine.engine.frame.DecodedField;
 import dev.vitrine.engine.frame.DecodedField.Kind;
 import dev.vitrine.engine.frame.DecodedFrame;
@@ -19,26 +16,10 @@ public final class FrameDifference {
 
     private FrameDifference() {}
 
-    public enum Change {
-        CHANGED(english("changed")),
-        ADDED(english("added")),
-        REMOVED(english("removed"));
-
-        private final String word;
-
-        Change(String word) {
-            this.word = word;
-        }
-
-        public String word() {
-            return say(word);
-        }
-    }
-
     /// @param path such as `body.topicData[0].partitionData[0].index`
     /// @param before the old value; empty for an added field
     /// @param now the new value; empty for a removed field
-    public record Difference(Change change, String path, String before, String now) {}
+    public record Difference(String path, String before, String now) {}
 
     /// The differences between two frames, in the order of the second one; removed fields come
     /// last. Lengths and counts are left out, since they follow from the rest.
@@ -49,12 +30,12 @@ public final class FrameDifference {
                 .forEach((path, value) -> {
                     String was = old.remove(path);
                     if (was == null) {
-                        differences.add(new Difference(Change.ADDED, path, "", value));
+                        differences.add(new Difference(path, "", value));
                     } else if (!was.equals(value)) {
-                        differences.add(new Difference(Change.CHANGED, path, was, value));
+                        differences.add(new Difference(path, was, value));
                     }
                 });
-        old.forEach((path, was) -> differences.add(new Difference(Change.REMOVED, path, was, "")));
+        old.forEach((path, was) -> differences.add(new Difference(path, was, "")));
         return differences;
     }
 

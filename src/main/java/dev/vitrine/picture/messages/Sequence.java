@@ -111,11 +111,4 @@ public record Sequence(String title, List<Actor> actors, List<Row> rows, String 
                 .findFirst()
                 .orElseThrow();
     }
-
-    /// The number of its arrows.
-    public long messages() {
-        return rows.stream()
-                .mapToLong(each -> each instanceof Sent sent ? sent.legs.size() : 0)
-                .sum();
-    }
 }

@@ -4,7 +4,6 @@ import static dev.vitrine.support.text.Texts.say;
 
 import dev.vitrine.model.projection.snapshot.Snapshot.NodeView;
 import dev.vitrine.model.projection.snapshot.Snapshot.PartitionView;
-import dev.vitrine.picture.shapes.Colour;
 import dev.vitrine.picture.shapes.NumberFormats;
 
 import java.util.Comparator;
@@ -40,14 +39,6 @@ public enum PartitionHealth {
         return scene.rowsOn(node.id()).stream()
                 .sorted(Comparator.comparing(partition -> of(scene, node, partition)))
                 .toList();
-    }
-
-    Colour colour() {
-        return switch (this) {
-            case NO_LEADER -> Colour.DANGER_TEXT;
-            case OUT_OF_SYNC, UNDER_REPLICATED -> Colour.WARNING_TEXT;
-            case NOT_PREFERRED, NONE -> Colour.MUTED;
-        };
     }
 
     /// The text that counts the partitions that do not fit.

@@ -130,11 +130,6 @@ public final class FrameText {
         return end(frame.to(), frame);
     }
 
-    /// The display name of a request's sender: the client's name, or else the broker.
-    public static String sender(String client, int node) {
-        return node == Event.OUTSIDE ? client : say("broker %s", node);
-    }
-
     private static String end(int end, Held frame) {
         if (end != Event.OUTSIDE) {
             return say("broker %s", end);

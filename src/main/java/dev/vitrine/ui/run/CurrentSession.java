@@ -2,9 +2,7 @@ package dev.vitrine.ui.run;
 
 import static dev.vitrine.support.text.Texts.say;
 
-import dev.vitrine.cluster.live.RequestResponse;
 import dev.vitrine.cluster.workload.ReceivedRecord;
-import dev.vitrine.model.fault.Fault;
 import dev.vitrine.model.projection.snapshot.Snapshot;
 import dev.vitrine.picture.details.ledger.LedgerPort;
 import dev.vitrine.picture.details.logs.LogPort;
@@ -282,21 +280,9 @@ public final class CurrentSession {
         controls().ifPresent(now -> now.observe(snapshot));
     }
 
-    /// As [RunData#frames], for the shown moment.
-    public RequestResponse bytes(int node, long connection, int correlationId) {
-        return travel.data()
-                .map(data -> data.frames(node, connection, correlationId))
-                .orElse(RequestResponse.FORGOTTEN);
-    }
-
     /// As [RunData#received], for the shown moment.
     public List<ReceivedRecord> received(String consumer, long count, int recordsMax) {
         return travel.received(consumer, count, recordsMax);
-    }
-
-    /// As [RunData#faults], for the shown moment.
-    public List<Fault> faults() {
-        return travel.faults();
     }
 
     public LogPort logs() {

@@ -2,7 +2,6 @@ package dev.vitrine.ui.run;
 
 import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.cluster.recording.Recording;
-import dev.vitrine.cluster.workload.ReceivedRecord;
 import dev.vitrine.lesson.TimingPreset;
 import dev.vitrine.model.projection.refusal.Refusal;
 import dev.vitrine.model.projection.snapshot.FrameTraffic;
@@ -15,7 +14,6 @@ import dev.vitrine.picture.frames.topics.FlowLayout;
 import dev.vitrine.picture.playback.Frame;
 import dev.vitrine.picture.playback.Moment;
 import dev.vitrine.picture.playback.Playback;
-import dev.vitrine.picture.scene.RecordContents;
 import dev.vitrine.picture.sides.SidesLayout;
 import dev.vitrine.run.LiveRun;
 import dev.vitrine.run.RecordedRun;
@@ -291,16 +289,6 @@ public final class RunView implements AutoCloseable {
     /// The second cluster; null for none.
     public @Nullable SecondCluster right() {
         return right;
-    }
-
-    /// The records of the shown moment.
-    public RecordContents records() {
-        return records;
-    }
-
-    /// The records that a consumer had received at the shown moment.
-    public List<ReceivedRecord> received(String consumer, long count, int recordsMax) {
-        return travel.received(consumer, count, recordsMax);
     }
 
     /// Shows the live run of the attached hub, before any of its clients starts. Or shows a

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The text form of a screenshot, which is identical on every system. Its file has three parts:
 ///
@@ -52,11 +51,6 @@ public record PictureText(String options, List<String> words, List<String> stage
                         lines.getFirst().substring(START.length()).strip(),
                         lines.subList(1, gap),
                         lines.subList(gap, lines.size())));
-    }
-
-    /// The lines beside the stage, followed by the description of the stage.
-    public List<String> lines() {
-        return Stream.concat(words.stream(), stage.stream()).toList();
     }
 
     /// Returns the file content.

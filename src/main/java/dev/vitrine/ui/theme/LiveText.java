@@ -11,7 +11,6 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.Tooltip;
-import javafx.scene.text.Text;
 
 import java.util.Collections;
 import java.util.List;
@@ -72,10 +71,6 @@ public final class LiveText implements InvalidationListener {
 
     public static void setText(MenuItem item, String english) {
         keep(item.textProperty(), () -> say(english));
-    }
-
-    public static void setText(Text text, String english) {
-        keep(text.textProperty(), () -> say(english));
     }
 
     public static void setPromptText(TextInputControl field, String english) {

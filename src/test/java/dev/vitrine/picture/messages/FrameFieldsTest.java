@@ -60,12 +60,7 @@ final class FrameFieldsTest {
                         FrameDifference.between(
                                 exchange("produce", "produced").decodedRequest(),
                                 exchange("produce-again", "refused").decodedRequest()))
-                .contains(
-                        new FrameDifference.Difference(
-                                FrameDifference.Change.CHANGED,
-                                "header.correlationId",
-                                "41",
-                                "42"));
+                .contains(new FrameDifference.Difference("header.correlationId", "41", "42"));
     }
 
     @Test

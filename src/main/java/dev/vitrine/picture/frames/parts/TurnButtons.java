@@ -79,7 +79,7 @@ public final class TurnButtons {
         }
     }
 
-    public static boolean areDrawn(StageScene scene, OnCards own) {
+    private static boolean areDrawn(StageScene scene, OnCards own) {
         return scene.turn().stream().anyMatch(action -> needsOwnButton(action, scene, own))
                 || !ofConsumers(scene, own).isEmpty();
     }
