@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// The two themes of the window.
@@ -46,23 +47,30 @@ public enum Theme {
 
     /// Applies the theme to a scene and to the controls of the whole application. May be called
     /// again to change the theme. For the JavaFX thread.
-    public void applyTo(Scene scene) {
+    ///
+    /// @param sheets further style sheets of the scene
+    public void applyTo(Scene scene, String... sheets) {
         Typeface.load();
         Application.setUserAgentStylesheet(
                 this == DARK
                         ? new PrimerDark().getUserAgentStylesheet()
                         : new PrimerLight().getUserAgentStylesheet());
-        paint(scene);
+        paint(scene, sheets);
     }
 
     /// Applies the colours and fonts of the theme to one scene. Its controls keep the shapes of the
     /// application's theme.
-    public void paint(Scene scene) {
-        scene.getStylesheets()
-                .setAll(
-                        Stream.of(sheet, COMMON_SHEET, CONTROLS_SHEET)
-                                .map(each -> url(each).toExternalForm())
-                                .toList());
+    public void paint(Scene scene, String... sheets) {
+        List<String> all =
+                Stream.concat(
+                                Stream.of(sheet, COMMON_SHEET, CONTROLS_SHEET)
+                                        .map(each -> url(each).toExternalForm()),
+                                Stream.of(sheets))
+                        .toList();
+        // Each change styles all nodes again; during a layout it does so at once.
+        if (!all.equals(scene.getStylesheets())) {
+            scene.getStylesheets().setAll(all);
+        }
         scene.setFill(fx(palette.color(Colour.STAGE)));
     }
 

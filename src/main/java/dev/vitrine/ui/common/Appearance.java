@@ -87,9 +87,9 @@ public final class Appearance {
 
     private void update() {
         Style now = style();
-        now.theme().applyTo(scene);
-        scene.getStylesheets()
-                .addAll(
+        now.theme()
+                .applyTo(
+                        scene,
                         PanelStyles.sheet(),
                         PanelStyles.sideSheet(),
                         LessonStyles.sheet(),

@@ -37,8 +37,7 @@ final class StripGauge {
         this.model = model;
         glossary = new GlossaryPanel(model, new SimpleObjectProperty<>(), (_, _) -> {}, _ -> {});
         scene = new Scene(new StackPane(view), width, height);
-        Theme.LIGHT.applyTo(scene);
-        scene.getStylesheets().addAll(PanelStyles.sheet(), LessonStyles.sheet());
+        Theme.LIGHT.applyTo(scene, PanelStyles.sheet(), LessonStyles.sheet());
         if (model.lectureProperty().get()) {
             view.getStyleClass().add(LessonStyles.LECTURE);
         }
