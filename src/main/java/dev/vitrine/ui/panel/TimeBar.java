@@ -49,6 +49,8 @@ public final class TimeBar extends HBox {
     /// A run that can be shown.
     public record Run(int number, String text, boolean isShown) {}
 
+    private static final double STATE_WIDTH = 84;
+
     /// The state of the time bar.
     ///
     /// @param past whether the past is shown
@@ -223,6 +225,9 @@ public final class TimeBar extends HBox {
         if (!text.equals(state.getText()) || state.getStyleClass().size() == 1) {
             state.setText(text);
             state.getStyleClass().setAll("label", "v-time-" + kind.toLowerCase(Locale.ROOT));
+            // Only a long text makes it wider, so that the slider stays in place.
+            state.setPrefWidth(USE_COMPUTED_SIZE);
+            state.setPrefWidth(Math.max(STATE_WIDTH, state.prefWidth(-1)));
         }
     }
 
