@@ -158,6 +158,13 @@ public record StepOutcome(Trouble trouble, Snapshot before, Snapshot after) {
                                 false));
     }
 
+    /// Whether a lesson without this outcome tells another story. A record or two that wait unread
+    /// depend on the moment of the fault, and the group's lag then only on its last commit.
+    public boolean isEssential() {
+        return harmFact().isPresent()
+                && (trouble.kind() != Finding.Kind.UNREAD || trouble.records() >= GROWTH_MIN);
+    }
+
     public Optional<Fact> harmFact() {
         return harm().fact();
     }

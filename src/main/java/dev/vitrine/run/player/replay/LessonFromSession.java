@@ -201,7 +201,7 @@ public record LessonFromSession(Lesson lesson, List<String> remarks) {
                                                         .outcomes(skipped + step, drafts.get(step))
                                                         .stream()
                                                         .anyMatch(wanted::isLike));
-                if (wanted.harmFact().isPresent() && around(i, drafts.size()).noneMatch(reaches)) {
+                if (wanted.isEssential() && around(i, drafts.size()).noneMatch(reaches)) {
                     sentences.add(
                             say(
                                     "The step “%s” does not always end as it did for you: “%s”",
