@@ -6,10 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The commands of [WaitBench]. The environment variable `LAUNCHERS` names the launchers, with
-/// commas; they take turns. `LESSONS` names the files of lessons, and `ROUNDS` the number of runs.
+/// commas; they take turns. `LESSONS` names the files of lessons; a number stands for a lesson of
+/// that many steps. `ROUNDS` is the number of runs.
 final class CommandWaits {
     /// `IN` stands for a lesson, and `OUT` for a new folder.
     private static final List<String> COMMANDS =
@@ -22,12 +25,30 @@ final class CommandWaits {
                     "export IN --picture OUT/film.gif",
                     "handout IN --output OUT/handout.html");
 
+    private static final String LESSON =
+            """
+            { "title": "Orders", "summary": "A shop sends orders, and a cook reads them.",
+              "topology": { "brokers": 3,
+                "topics": [{ "name": "orders", "partitions": 1, "replicationFactor": 3 }],
+                "producers": [{ "name": "shop", "topic": "orders" }],
+                "consumers": [{ "name": "cook", "group": "kitchen", "topics": ["orders"] }] },
+              "chapters": [{ "title": "Orders", "steps": [%s] }] }
+            """;
+
+    private static final String STEP =
+            """
+            { "narrate": "[The shop](shop) sends order %1$d.",
+              "act": [{ "send": { "producer": "shop" } }],
+              "expect": [{ "fact": "It is stored.", "eventually": "acknowledged(shop) == %1$d" }] }
+            """;
+
     private CommandWaits() {}
 
     static void measure() throws IOException, InterruptedException {
         List<String> launchers = setting("LAUNCHERS", "target/vitrine/bin/vitrine");
         int rounds = Integer.parseInt(setting("ROUNDS", "3").getFirst());
-        for (String lesson : setting("LESSONS", "scenarios/kill-the-leader.json")) {
+        for (String named : setting("LESSONS", "scenarios/kill-the-leader.json,3,30")) {
+            String lesson = named.matches("\\d+") ? ofSteps(Integer.parseInt(named)) : named;
             List<Path> folders = new ArrayList<>();
             for (int i = 0; i < launchers.size(); i++) {
                 folders.add(Files.createTempDirectory(Path.of("target"), "waits"));
@@ -48,6 +69,18 @@ final class CommandWaits {
                 System.out.println();
             }
         }
+    }
+
+    /// Writes a lesson in which each step sends an order.
+    ///
+    /// @return its file
+    private static String ofSteps(int count) throws IOException {
+        String steps =
+                IntStream.rangeClosed(1, count)
+                        .mapToObj(STEP::formatted)
+                        .collect(Collectors.joining(","));
+        Path file = Path.of("target", count + "-steps.json");
+        return Files.writeString(file, LESSON.formatted(steps)).toString();
     }
 
     /// @return not a number if the command fails
