@@ -178,7 +178,11 @@ final class DataTable extends TableView<List<String>> {
             labels.setAlignment(isNumber ? Pos.CENTER_RIGHT : Pos.CENTER_LEFT);
             labels.setMinWidth(0);
             labels.prefWidthProperty().bind(widthProperty());
-            setOnMouseEntered(_ -> tip.setText(tipText));
+            // Not at each update: a cell that loses the tooltip closes it for all cells.
+            setOnMouseEntered(_ -> {
+                tip.setText(tipText);
+                setTooltip(tipText.isEmpty() ? null : tip);
+            });
         }
 
         @Override
@@ -191,7 +195,7 @@ final class DataTable extends TableView<List<String>> {
                     || row >= table.rows().size()
                     || column >= table.columns().size()) {
                 setGraphic(null);
-                setTooltip(null);
+                tipText = "";
                 setAccessibleText(null);
                 return;
             }
@@ -199,8 +203,7 @@ final class DataTable extends TableView<List<String>> {
             setGraphic(labels);
             setAccessibleText(text);
             tipText = row < table.tips().size() ? table.tips().get(row) : text;
-            setTooltip(tipText.isEmpty() ? null : tip);
-            if (isHover()) {
+            if (isHover() && !tipText.isEmpty()) {
                 tip.setText(tipText);
             }
         }
