@@ -26,6 +26,8 @@ public record StoredLeaders(Map<String, Integer> byPartition) {
     /// fails, the cluster works with other leaders, and the sentence below the stage counts them.
     public void restoreIn(LiveRun run) throws InterruptedException {
         Cluster cluster = run.cluster();
+        // A broker knows that it lags only when it knows the partition's leader.
+        var _ = cluster.awaitPropagation(WAIT_MAX);
         for (int node : cluster.nodeIds()) {
             cluster.laggingReplicas().awaitInSync(node, Set.of(), WAIT_MAX);
         }
