@@ -39,7 +39,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// A student does the ordinary tasks of free play by mouse, and five of them by keyboard.
@@ -225,16 +224,13 @@ final class TasksJourneyTest {
         until("no fault", now -> now.diagnostics().obstacles().linkFaults().isEmpty());
     }
 
-    /// The id of its card. It has another one until it is a member of its group again.
+    /// The id of its card. The drawing can still have the card of its earlier membership.
     private String cook1() {
-        Supplier<Optional<String>> card =
-                () ->
-                        open.window().stage().drawing().elements().stream()
-                                .map(DrawnElement::id)
-                                .filter(id -> id.matches("member-.*cook1.*"))
-                                .findFirst();
-        Await.until("cook1 as a member", () -> card.get().isPresent());
-        return Fx.on(card::get).orElseThrow();
+        return open.shown().group("kitchen").members().stream()
+                .filter(each -> each.clientId().equals("cook1"))
+                .map(each -> "member-" + each.memberId())
+                .findFirst()
+                .orElseThrow();
     }
 
     private void changePace(String offer, long ms) {
