@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vitrine.Sweep;
 
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -17,9 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /// Lets a [RandomUser] use the window. `-Dseeds=1..20 -Dinputs=2500` makes a long run. The threads
 /// are real, so a seed repeats its choices only as long as the window shows the same.
@@ -35,15 +36,17 @@ final class RandomUserTest {
 
     @TempDir Path home;
 
-    @TestFactory
-    Stream<DynamicTest> seeds() {
+    static LongStream seeds() {
         String[] range = System.getProperty("seeds", "1..1").split("\\.\\.");
         return LongStream.rangeClosed(
-                        Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]))
-                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> play(seed)));
+                Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
     }
 
-    private void play(long seed) throws IOException {
+    /// On a busy machine the inputs take longer than the usual limit. Each wait has its own limit.
+    @ParameterizedTest
+    @MethodSource("seeds")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void nothingFailsOrGrows(long seed) throws IOException {
         int inputs = Integer.getInteger("inputs", 2_000);
         List<Long> heap = new ArrayList<>();
         List<Long> threads = new ArrayList<>();
