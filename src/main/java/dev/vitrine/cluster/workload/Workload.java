@@ -125,12 +125,13 @@ public final class Workload implements AutoCloseable {
     ///
     /// @throws WorkloadException with one sentence when it fails
     public synchronized LessonProducer startProducer(ProducerPlan plan) {
+        boolean holdsRate = heldRates.remove(plan.name());
         awaitFree(plan.name());
         LessonProducer started =
                 new LessonProducer(plan, bootstrapOf(plan.login()), run, ledger, clock, events);
         producers.put(plan.name(), started);
         remember(plan.name(), plan);
-        started.start(heldRates.remove(plan.name()));
+        started.start(holdsRate);
         relay(plan.name());
         return started;
     }

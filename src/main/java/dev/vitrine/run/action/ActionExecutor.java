@@ -221,8 +221,10 @@ public final class ActionExecutor {
     private void runInOrder(List<Action> actions) {
         Map<String, Action> stopped = new LinkedHashMap<>();
         try {
-
-            for (Action action : actions) {
+            for (int i = 0; i < actions.size(); i++) {
+                Action action = actions.get(i);
+                // Not earlier, because a producer that still runs is not held back.
+                prepare(actions.subList(i, Math.min(i + 2, actions.size())));
                 if (action instanceof Action.StopClient(String name)
                         && workload.clients().contains(name)) {
                     startOf(name).ifPresent(start -> stopped.put(name, start));
@@ -245,8 +247,18 @@ public final class ActionExecutor {
                                 .map(Action.StartConsumer::new));
     }
 
-    /// See [Workload#holdRate].
-    public void holdRate(String producer) {
+    /// Holds back each producer that is paused right after its start, so that it sends no record in
+    /// between, however slow the computer is. Call it before the actions run.
+    public void prepare(List<Action> actions) {
+        for (int i = 0; i + 1 < actions.size(); i++) {
+            if (actions.get(i) instanceof Action.StartProducer(var plan)
+                    && actions.get(i + 1).equals(new Action.PauseClient(plan.name()))) {
+                holdRate(plan.name());
+            }
+        }
+    }
+
+    private void holdRate(String producer) {
         workload.holdRate(producer);
         BothSides both = sides;
         if (both != null) {

@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 /// Begins an action on two clusters at the same time.
 ///
-/// @param holdRightRate [ActionExecutor#holdRate] of the right cluster
+/// @param holdRightRate holds back the next producer with a name in the right cluster
 record BothSides(
         Function<Action, CompletableFuture<Void>> left,
         Function<Action, CompletableFuture<Void>> right,

@@ -88,15 +88,9 @@ final class ActionRunner {
                 .toList();
     }
 
-    /// Holds back each producer that is paused right after its start, so that it sends no record in
-    /// between, however slow the computer is. Call it before the actions run.
+    /// See [ActionExecutor#prepare].
     void prepare(List<Action> actions) {
-        for (int i = 0; i + 1 < actions.size(); i++) {
-            if (actions.get(i) instanceof Action.StartProducer(var plan)
-                    && actions.get(i + 1).equals(new Action.PauseClient(plan.name()))) {
-                executor.holdRate(plan.name());
-            }
-        }
+        executor.prepare(actions);
     }
 
     /// Announces and runs an action of the lesson.

@@ -65,6 +65,20 @@ public record ClusterPlan(
                 .pausingOnDisk();
     }
 
+    /// The actions in the order for a start. A paused client is paused right after its start, so
+    /// that it does not work while the other clients start.
+    public List<Action> startingActions() {
+        List<Action> ordered = new ArrayList<>();
+        for (Action each : actions) {
+            int place =
+                    each instanceof Action.PauseClient(String client)
+                            ? ordered.stream().map(Action::startedClient).toList().indexOf(client)
+                            : -1;
+            ordered.add(place < 0 ? ordered.size() : place + 1, each);
+        }
+        return ordered;
+    }
+
     /// Returns the plan updated with an action. Faults end with the process, so a crashed client
     /// stays in the plan and starts again.
     ///

@@ -309,7 +309,7 @@ public final class Sessions {
                     if (started.kept().isEmpty()) {
                         changes = new OwnChanges(started.run().executor().actionLog(), true);
                     }
-                    fill(started, started.plan().orElseThrow().actions());
+                    fill(started, started.plan().orElseThrow().startingActions());
                 });
     }
 

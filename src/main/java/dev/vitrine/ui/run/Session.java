@@ -334,6 +334,7 @@ public final class Session implements AutoCloseable {
                         if (stored != null) {
                             stored.restoreIn(run);
                         }
+                        run.executor().prepare(first);
                         first.stream()
                                 .dropWhile(Action.Configure.class::isInstance)
                                 .forEach(this::performScripted);

@@ -99,6 +99,23 @@ final class ActionExecutorTest {
     }
 
     @Test
+    void pausedProducerSendsNothingWhenItRestarts() {
+        execute("{ \"createTopic\": { \"name\": \"orders\" } }");
+        Action start =
+                hand.read(
+                        "{ \"startProducer\": { \"name\": \"shop\", \"topic\": \"orders\","
+                                + " \"recordsPerSecond\": 1000 } }");
+        Action pause = new Action.PauseClient("shop");
+
+        hand.executeAll(List.of(start, pause));
+        for (int i = 0; i < 20; i++) {
+            hand.executeAll(List.of(new Action.StopClient("shop"), start, pause));
+        }
+
+        assertThat(run.workload().ledger().produced("shop").sent()).isZero();
+    }
+
+    @Test
     void faultThatCanDoNothingIsRefused() {
         assertThatThrownBy(() -> execute("hold BROKER_HEARTBEAT 2->1"))
                 .hasMessageContaining("write controller after the link");

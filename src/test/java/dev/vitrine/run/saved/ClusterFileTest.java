@@ -76,6 +76,18 @@ final class ClusterFileTest {
     }
 
     @Test
+    void aClientIsPausedRightAfterItsStart() {
+        Action pause = new Action.PauseClient("shop");
+        ClusterPlan plan = plan().after(pause, true);
+
+        List<Action> starting = plan.startingActions();
+
+        assertThat(starting).containsExactlyInAnyOrderElementsOf(plan.actions());
+        assertThat(starting).isNotEqualTo(plan.actions());
+        assertThat(starting.get(starting.indexOf(pause) - 1).startedClient()).isEqualTo("shop");
+    }
+
+    @Test
     void thePlanKeepsClientsPausesAndSettings() throws IOException {
         ClusterPlan plan =
                 plan().after(new Action.PauseClient("shop"), true)
