@@ -120,9 +120,20 @@ final class RecordsTab extends VBox implements SidePanel.Content, RecordPanel.Li
                 .selectedItemProperty()
                 .subscribe((_, entry) -> {
                     if (!isUpdating && entry != null && !entry.place().equals(wanted)) {
-                        open(entry.place());
+                        openSelected(entry.place());
                     }
                 });
+    }
+
+    /// Opening can change the rows. JavaFX's table fails if that happens while it reports its new
+    /// selection.
+    private void openSelected(RecordPlace place) {
+        wanted = place;
+        Platform.runLater(() -> {
+            if (place.equals(wanted)) {
+                open(place);
+            }
+        });
     }
 
     private Node searchBar() {
