@@ -54,13 +54,13 @@ final class FreePlayJourneyTest {
             open.click("#side-close");
             open.click("#tab-charts");
             Await.until("the charts", () -> open.enabled("#lens").isPresent());
-            assertThat(Fx.on(() -> open.has("#inspector"))).isFalse();
+            assertThat(Fx.on(() -> open.enabled("#inspector"))).isEmpty();
             Await.until("the stage rests", () -> !stage.isMoving());
             open.clickBroker(1);
-            Await.until("the inspector", () -> open.has("#inspector"));
+            Await.until("the inspector", () -> open.enabled("#inspector").isPresent());
             assertThat(Fx.on(() -> preferences.isOpen("right"))).isFalse();
             open.robot.type(KeyCode.ESCAPE);
-            Await.until("no inspector", () -> !open.has("#inspector"));
+            Await.until("no inspector", () -> open.enabled("#inspector").isEmpty());
             open.click("#show-inspector");
             open.side().clickText("orders");
             Await.until(

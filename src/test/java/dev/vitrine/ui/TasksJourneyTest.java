@@ -461,7 +461,7 @@ final class TasksJourneyTest {
             until(
                     "the inspector",
                     _ ->
-                            open.has("#inspector")
+                            open.enabled("#inspector").isPresent()
                                     && element.endsWith(
                                             ((Label) open.node("#inspector-title")).getText()));
             assertThat(
