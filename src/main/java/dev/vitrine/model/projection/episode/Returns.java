@@ -112,11 +112,17 @@ final class Returns implements Copyable {
         }
     }
 
-    void appended(Event.RecordsAppended copies) {
-        PartitionView partition = behind(copies.node(), copies.topic(), copies.partition());
-        if (partition != null && !awaitsTruncation(copies.node())) {
+    void appended(Event.RecordsAppended records) {
+        PartitionView partition = behind(records.node(), records.topic(), records.partition());
+        if (partition == null) {
+            return;
+        }
+        if (records.checksum() != 0) {
+            // These are no copies: the broker has not learnt of the new leader, and still writes.
+            requireNonNull(open.get(records.node())).diverged.add(partition.id());
+        } else if (!awaitsTruncation(records.node())) {
             catchUp.addCopies(
-                    reach(Step.COPYING, copies.node(), partition), copies, partition.leader());
+                    reach(Step.COPYING, records.node(), partition), records, partition.leader());
         }
     }
 

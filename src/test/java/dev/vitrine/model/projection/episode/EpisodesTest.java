@@ -114,6 +114,38 @@ final class EpisodesTest {
                 .anyMatch(each -> each.has(Step.IN_SYNC));
     }
 
+    /// A paused leader stores a producer's record before it learns of the new leader. The test
+    /// turns the stored copies into such records.
+    @Test
+    void aRecordThatAReturningBrokerStoresAsLeaderIsNoCopy() {
+        Projector projector = new Projector();
+        try (Recording run = RecordingFile.open(PLAYED.resolve("unclean-election.vitrine"))) {
+            run.events(0, run.size(), each -> projector.apply(storedByALeader(each)));
+        }
+
+        assertThat(projector.snapshot().diagnostics().episodes())
+                .filteredOn(each -> each.kind() == Episode.Kind.RETURN)
+                .extracting(EpisodesTest::steps)
+                .contains("BROKER_RETURNS TRUNCATION IN_SYNC")
+                .noneMatch(each -> each.contains("COPYING"));
+    }
+
+    private static Event storedByALeader(Event event) {
+        return event instanceof Event.RecordsAppended it
+                ? new Event.RecordsAppended(
+                        it.node(),
+                        it.atMs(),
+                        it.topic(),
+                        it.partition(),
+                        it.baseOffset(),
+                        it.lastOffset(),
+                        it.leaderEpoch(),
+                        it.batches(),
+                        it.bytes(),
+                        Event.RecordsAppended.NO_BATCH)
+                : event;
+    }
+
     private static int indexOf(List<Event> events, int from, Predicate<Event> isIt) {
         return IntStream.range(from, events.size())
                 .filter(i -> isIt.test(events.get(i)))
