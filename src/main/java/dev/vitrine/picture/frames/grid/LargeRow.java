@@ -120,6 +120,11 @@ record LargeRow(double cell, LogLines lines) {
         return sizes.get(OF_WIDE_CELLS.indexOf(Part.SECOND_LINE) + 1).height();
     }
 
+    /// The height from which a row has the line of one group.
+    static double withMarks(List<LargeRow> sizes) {
+        return sizes.get(OF_WIDE_CELLS.indexOf(Part.FIRST_LINE) + 1).height();
+    }
+
     static double withSpare(List<LargeRow> sizes) {
         return sizes.get(OF_WIDE_CELLS.indexOf(Part.SPARE) + 1).height();
     }

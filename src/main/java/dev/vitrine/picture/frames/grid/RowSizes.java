@@ -111,9 +111,10 @@ record RowSizes(
         private double leastPitch(int count) {
             double good = LargeRow.good(sizes);
             double free = pitch(count, THIN_MIN);
-            // An inset gives up a line before the grid would scroll it out of view.
-            boolean wouldScroll = hasInsets && !isNarrow && free < good;
-            boolean isTight = fits(count) && (count > 1 || rows == 1 || wouldScroll);
+            // An inset shrinks so that the grid need not scroll, but it keeps a line for marks.
+            boolean insetShrinks =
+                    hasInsets && !isNarrow && free < good && free >= LargeRow.withMarks(sizes);
+            boolean isTight = fits(count) && (count > 1 || rows == 1 || insetShrinks);
             return isTight
                     ? Math.min(good, Math.max(sizes.getFirst().height(), free))
                     : singleLargeRowPitch(free, good);
