@@ -259,7 +259,9 @@ public final class GridStage implements Arrangement {
 
     /// The top of the last line, which holds the legend or buttons.
     private double bottom() {
-        return scene.isNarrow() ? consumersBelow().bottom() : producers.bottom();
+        return scene.isNarrow()
+                ? consumersBelow().bottom()
+                : producers.bottom() + frame.extraHeight();
     }
 
     /// Whether the last line lies inside the brokers' shared column, which is empty below its rows.

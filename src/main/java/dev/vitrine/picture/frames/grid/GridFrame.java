@@ -116,6 +116,7 @@ public final class GridFrame {
     private final Map<TopicPartition, GridRow> rows = new LinkedHashMap<>();
     private final List<GroupPlace> groups = new ArrayList<>();
     private Box area;
+    private double extraHeight;
     private List<GridLine> lines;
     private boolean isAllLarge = true;
     private boolean hasSquares;
@@ -440,15 +441,14 @@ public final class GridFrame {
             x += beginsRack ? GAP : 0;
             columns.put(
                     brokers.get(i).id(),
-                    new Box(
-                            x,
-                            top(),
-                            width,
-                            area.bottom()
-                                    - top()
-                                    - (model.hasNetwork() ? BrokerNetwork.HEIGHT : 0)));
+                    new Box(x, top(), width, area.bottom() - top() - network()));
             x += model.joinsBrokers() ? 0 : width + GAP;
         }
+    }
+
+    /// The height of the network below the brokers.
+    private double network() {
+        return model.hasNetwork() ? BrokerNetwork.HEIGHT : 0;
     }
 
     /// Positions the visible rows, and returns the bottom of the last.
@@ -461,7 +461,12 @@ public final class GridFrame {
                         : lines.subList(first, first + shown).stream()
                                 .mapToDouble(sizes::insetPitch)
                                 .sum();
-        area = new Box(area.x(), area.y(), area.width(), area.height() - ofInsets);
+        double height = area.height() - ofInsets;
+        if (ofInsets > 0) {
+            double least = y - area.y() + sizes.rowPitch(lines.get(first)) + network();
+            extraHeight = Math.max(0, least - height);
+        }
+        area = new Box(area.x(), area.y(), area.width(), height + extraHeight);
         double insetY = area.bottom();
         for (int i = first; i < first + shown; i++) {
             GridLine line = lines.get(i);
@@ -520,6 +525,11 @@ public final class GridFrame {
                         (from == 0 ? rowsTop() : own.getFirst().top()) - top,
                         own,
                         new Box(x, bottom - foot, groupWidth(), foot)));
+    }
+
+    /// What the grid needs beyond its area, if that is too low for one row and its inset.
+    public double extraHeight() {
+        return extraHeight;
     }
 
     public Box area() {
