@@ -253,8 +253,10 @@ final class CauseClaims {
                 "cause",
                 "broker # is not back in the ISR yet",
                 (it, truth) ->
-                        truth.partition(it.partition()).replicas().contains(it.number(1))
-                                && !truth.partition(it.partition()).isr().contains(it.number(1)));
+                        partitionsMeant(it.statement(), truth)
+                                .anyMatch(each ->
+                                        each.replicas().contains(it.number(1))
+                                                && !each.isr().contains(it.number(1))));
         claims.add(
                 "cause",
                 ".*: the newest records are above the high watermark",
@@ -312,6 +314,17 @@ final class CauseClaims {
                                 || truth.history.partitions.keySet().stream()
                                         .anyMatch(each ->
                                                 each.startsWith("__") && cannotStore(each, truth)));
+    }
+
+    /// The partition at which a cause stands. A harm to a group names none, and gets the causes of
+    /// another trouble.
+    private static Stream<Event.PartitionChanged> partitionsMeant(Statement cause, Witness truth) {
+        return cause.about().stream()
+                        .anyMatch(each ->
+                                each instanceof Subject.OfPartition
+                                        || each instanceof Subject.OfReplica)
+                ? Stream.of(truth.partition(cause.partition()))
+                : truth.partitions();
     }
 
     private static void ofGroups(Claims claims) {

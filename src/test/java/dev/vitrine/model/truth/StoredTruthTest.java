@@ -96,6 +96,17 @@ final class StoredTruthTest {
                 .contains("false");
     }
 
+    @Test
+    void aCauseWithoutAPartitionIsCheckedOnAll() throws IOException {
+        Statement cause =
+                new Statement(
+                        "cause",
+                        "broker 1 is not back in the ISR yet",
+                        List.of(new Subject.OfNode(1), new Subject.OfGroup("kitchen")));
+
+        assertThat(CLAIMS.objection(cause, healthy())).contains("false");
+    }
+
     /// The kitchen has read and committed six orders.
     private static Witness healthy() throws IOException {
         List<Witness> all = new ArrayList<>();
