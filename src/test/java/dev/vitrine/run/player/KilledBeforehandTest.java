@@ -192,7 +192,14 @@ final class KilledBeforehandTest {
             for (Action action : step.actions()) {
                 if (kills(action) && action instanceof Action.Break(FaultTemplate template)) {
                     for (Fault fault : template.faults(observer.facts()).orElse(List.of())) {
-                        kill(((Fault.OfNode) fault).node());
+                        int node = ((Fault.OfNode) fault).node();
+                        kill(node);
+                        if (template.toString().startsWith("stop ")) {
+                            // The lesson stops brokers to fix the order in which they leave the
+                            // ISR. Kills keep that order only if they are a heartbeat apart.
+                            observer.await(
+                                    now -> isFenced(now, node) || !canDecide(now), Wait.WITHIN_MS);
+                        }
                     }
                 }
             }
@@ -216,6 +223,11 @@ final class KilledBeforehandTest {
                 // On a busy machine, the controller may need longer than that.
                 observer.await(now -> leadsNothing(now, node) || !canDecide(now), Wait.WITHIN_MS);
             }
+        }
+
+        private static boolean isFenced(Snapshot now, int node) {
+            NodeView view = now.node(node);
+            return view == null || !view.broker() || view.fenced();
         }
 
         private static boolean canDecide(Snapshot now) {
