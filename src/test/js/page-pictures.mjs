@@ -13,8 +13,9 @@ try {
   const page = await newPage(browser, { viewport: { width: 1300, height: 900 }, reducedMotion: 'reduce' })
   await page.goto(pathToFileURL(file).href)
   await page.waitForSelector('.playing')
-  // In a room as wide as the drawing, the page shows it at 100 %.
-  await page.addStyleTag({ content: '#scroller { flex: none; width: 1152px; height: 440px; }' })
+  // In a room as wide as the drawing, the page shows it at 100 %. It shortens a drawing that fills
+  // the whole height, so the room has one more pixel above and below.
+  await page.addStyleTag({ content: '#scroller { flex: none; width: 1152px; height: 442px; }' })
   await page.keyboard.press('Space')
   for (let moment; (moment = await page.getAttribute('#player', 'data-moment'));) {
     for (const theme of ['light', 'dark']) {
