@@ -11,6 +11,7 @@ import dev.vitrine.cluster.live.EventHub;
 import dev.vitrine.model.projection.finding.Finding;
 import dev.vitrine.model.projection.finding.FindingLines;
 import dev.vitrine.model.projection.finding.Findings;
+import dev.vitrine.model.projection.finding.Trouble;
 import dev.vitrine.model.projection.snapshot.Subject;
 import dev.vitrine.run.player.SnapshotFeed;
 
@@ -266,9 +267,20 @@ final class MistakesTest {
     }
 
     private boolean isFound(Mistake mistake) {
-        return of(mistake.program + "-wrong")
-                .anyMatch(each ->
-                        each.kind() == mistake.kind
-                                && mistake.words.matcher(FindingLines.of(each)).find());
+        String name = mistake.program + "-wrong";
+        return Stream.concat(
+                        of(name).filter(each -> each.kind() == mistake.kind).map(FindingLines::of),
+                        harms(mistake.kind).filter(each -> each.contains(name)))
+                .anyMatch(mistake.words.asPredicate());
+    }
+
+    /// Harms with one cause share a finding, whose first sentence names only one of the programs.
+    private Stream<String> harms(Finding.Kind kind) {
+        return seen.stream()
+                .filter(each -> each.kind() == kind)
+                .flatMap(each -> Stream.ofNullable(each.trouble()))
+                .flatMap(Trouble::all)
+                .filter(each -> each.kind() == kind)
+                .map(each -> each.harm().toString());
     }
 }
