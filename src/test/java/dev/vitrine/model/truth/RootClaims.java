@@ -250,6 +250,13 @@ final class RootClaims {
     private static void ofPast(Claims claims) {
         claims.add(
                 KIND,
+                "its partition.assignment.strategy does not match that of group @",
+                (it, truth) ->
+                        it.group().equals(it.word(1))
+                                && truth.history.has(
+                                        it.client() + " got INCONSISTENT_GROUP_PROTOCOL"));
+        claims.add(
+                KIND,
                 "broker # lost its power before .*",
                 (it, truth) -> truth.history.troubles.hasLostPower(it.number(1)));
         claims.add(
