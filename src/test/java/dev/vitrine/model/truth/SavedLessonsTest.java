@@ -46,6 +46,9 @@ final class SavedLessonsTest {
     private static final int ACTIONS = 8;
     private static final int PLAYS = 3;
 
+    /// In free play, a kill can come before a record is copied. The lesson does not repeat that.
+    private static final String TRUNCATION = "^Broker 2 had records .*, so it deleted them\\. ";
+
     static LongStream seeds() {
         String[] range = System.getProperty("seeds", "2..6").split("\\.\\.", -1);
         return LongStream.rangeClosed(
@@ -222,7 +225,9 @@ final class SavedLessonsTest {
             assertThat(lesson.allSteps()).hasSize(4);
             for (Step step : lesson.allSteps().subList(1, 4)) {
                 assertThat(step.explanation()).isNotEmpty();
-                assertThat(said).anyMatch(each -> each.startsWith(step.explanation()));
+                assertThat(said)
+                        .map(each -> each.replaceFirst(TRUNCATION, ""))
+                        .anyMatch(each -> each.startsWith(step.explanation()));
             }
             Snapshot end = assertHolds(lesson);
             assertThat(placement(end)).isEqualTo(placement(now));
