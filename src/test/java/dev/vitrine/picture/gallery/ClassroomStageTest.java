@@ -168,6 +168,15 @@ final class ClassroomStageTest {
     }
 
     @Test
+    void suchFramesGetNoSignBetweenTheEndOfThePauseAndTheirDelivery() {
+        parkAFetchWhileTimeStandsStill();
+        script.emit(new Event.TimeChanged(Event.OUTSIDE, script.nowMs(), false, 1));
+        assertThat(draw(440).elements())
+                .extracting(DrawnElement::id)
+                .noneMatch(id -> id.startsWith("frame"));
+    }
+
+    @Test
     void frameThatAFaultHoldsKeepsItsSignWhileTheStudentReads() {
         script.emit(
                 new Event.FaultInjected(Event.OUTSIDE, script.nowMs(), "hold FETCH clients->1"));

@@ -144,13 +144,13 @@ public record HeldFrames(
     }
 
     /// Hides frames that wait only because a lesson stops the time while the student reads. That is
-    /// no fault, and has no sign.
+    /// no fault, and has no sign. They still wait for a moment after the time goes on.
     private static boolean isShown(Held frame, FrameTraffic traffic, StageScene scene) {
         if (scene.has(Feature.BARRIER_WORDS) && Replication.isHeldCopy(frame)) {
             // A barrier at the follower shows this frame already.
             return false;
         }
-        if (scene.has(Feature.FRAMES_OF_PAUSES) || !traffic.paused() || !frame.isHeld()) {
+        if (scene.has(Feature.FRAMES_OF_PAUSES) || !frame.isHeld()) {
             return true;
         }
         Links holds = traffic.faults();
