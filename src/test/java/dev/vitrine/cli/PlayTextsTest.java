@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -86,6 +87,35 @@ final class PlayTextsTest {
         for (String line : lines) {
             assertThat(run.err).containsPattern(line);
             assertThat(Files.readString(report)).containsPattern(line);
+        }
+    }
+
+    @Test
+    void aStepThatSendsAndWaitsForNothingShowsItsRecord(@TempDir Path shots) throws IOException {
+        int sends = 6;
+        Step send = new Step(SEND, "held() == 0");
+
+        Run run = play(Collections.nCopies(sends, send), "--shots", shots.toString());
+
+        assertThat(run.exit).as(run.err).isZero();
+        assertThat(run.out).doesNotContain("differs from run to run");
+        for (int step = 2; step <= sends + 1; step++) {
+            assertThat(shots.resolve("1.%s.txt".formatted(step)))
+                    .content()
+                    .contains("%1$s sent, %1$s stored".formatted(step + 1));
+        }
+    }
+
+    @Test
+    void aStepThatRestartsAndWaitsForNothingShowsItsBroker(@TempDir Path shots) throws IOException {
+        Step kill = new Step("{'fault': 'kill 2'}", "held() == 0");
+        Step restart = new Step("{'fault': 'restart 2'}", "held() == 0");
+
+        Run run = play(List.of(kill, restart, kill, restart), "--shots", shots.toString());
+
+        assertThat(run.exit).as(run.err).isZero();
+        for (String name : List.of("1.3.txt", "1.5.txt")) {
+            assertThat(shots.resolve(name)).content().contains("Broker 2: running");
         }
     }
 

@@ -81,6 +81,8 @@ public final class LessonProducer {
     /// Whether its metadata contains the topic. Asking for it earlier would block.
     private volatile boolean knowsTopic;
 
+    private volatile long orderedAtMs;
+
     /// Requested records that are not sent yet; guarded by [#lock], like all fields below.
     private long owed;
 
@@ -363,8 +365,14 @@ public final class LessonProducer {
             }
             owed += records;
             orders.add(order);
+            orderedAtMs = clock.nowMs();
             lock.notifyAll();
         }
+    }
+
+    /// When it was last asked to send or to make a call, in the cluster's time; 0 if never.
+    long orderedAtMs() {
+        return orderedAtMs;
     }
 
     /// Pauses or resumes the rate. Requested records are still sent.

@@ -353,6 +353,12 @@ public final class Workload implements AutoCloseable {
                 .toList();
     }
 
+    /// When a producer last got an order, in the cluster's time; 0 if never. Its own thread follows
+    /// the order, so the events come a moment later.
+    public synchronized long lastOrderMs() {
+        return producers.values().stream().mapToLong(LessonProducer::orderedAtMs).max().orElse(0);
+    }
+
     /// Null when no such producer is running.
     public synchronized @Nullable ProducerPlan producerPlan(String name) {
         LessonProducer found = producers.get(name);

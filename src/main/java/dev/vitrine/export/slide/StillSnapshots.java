@@ -1,5 +1,7 @@
 package dev.vitrine.export.slide;
 
+import dev.vitrine.cluster.live.Cluster;
+import dev.vitrine.cluster.live.NodeStatus;
 import dev.vitrine.cluster.live.time.DilatableClock;
 import dev.vitrine.cluster.workload.ConsumerPlan;
 import dev.vitrine.cluster.workload.Workload;
@@ -50,6 +52,7 @@ public final class StillSnapshots {
 
     private final Player player;
     private final SnapshotFeed feed;
+    private final Cluster cluster;
     private final DilatableClock clock;
     private final Workload workload;
     private final Activity activity;
@@ -73,9 +76,10 @@ public final class StillSnapshots {
         this.player = player;
         this.right =
                 side == null ? null : new StillSnapshots(player, side.run(), side.feed(), null);
-        this.clock = run.cluster().clock();
+        this.cluster = run.cluster();
+        this.clock = cluster.clock();
         this.workload = run.workload();
-        this.activity = new Activity(run.cluster(), workload, run.timings());
+        this.activity = new Activity(cluster, workload, run.timings());
         this.feed = feed;
         feed.add(this::take);
     }
@@ -142,9 +146,16 @@ public final class StillSnapshots {
         if (clock.isPaused()) {
             return true;
         }
-        return isQuiet()
+        return isQuiet(workload.lastOrderMs())
                 && !activity.isBusy(now)
+                && cluster.nodes().stream().noneMatch(node -> isStarting(node, now))
                 && now.clients().stream().noneMatch(client -> isStarting(client, now));
+    }
+
+    /// Whether a node runs, but has not reported its start yet.
+    private static boolean isStarting(NodeStatus node, Snapshot now) {
+        NodeView shown = now.node(node.node());
+        return node.state() == NodeStatus.State.RUNNING && (shown == null || !shown.isUp());
     }
 
     /// Whether a consumer has not fetched or reached its group yet, or its first automatic commit
@@ -164,8 +175,9 @@ public final class StillSnapshots {
                 && !group.isLagKnown();
     }
 
-    private synchronized boolean isQuiet() {
-        return clock.nowMs() - changedAtMs >= QUIET_MS;
+    /// An order to a producer counts as a change, because no snapshot may have its records yet.
+    private synchronized boolean isQuiet(long orderedAtMs) {
+        return clock.nowMs() - Math.max(changedAtMs, orderedAtMs) >= QUIET_MS;
     }
 
     private synchronized Snapshot withAllClients(Snapshot now) {
