@@ -208,8 +208,11 @@ final class LossesFold implements Copyable {
             long more = missing - run.missing;
 
             if (more > 0) {
-                // The cause of an earlier loss does not apply to these records.
-                causes.remove(new Key(run.client, id, Way.NOT_COPIED));
+                Key key = new Key(run.client, id, Way.NOT_COPIED);
+                if (!continuesLoss(run, runs, key, partition.leader())) {
+                    // The cause of an earlier loss does not apply to these records.
+                    causes.remove(key);
+                }
                 add(
                         ofLogs,
                         run.client,
@@ -222,6 +225,19 @@ final class LossesFold implements Copyable {
             }
             run.missing = missing;
         }
+    }
+
+    /// Whether the same change of the leader has lost records of this client before. A former
+    /// leader may still acknowledge some after its fault has ended.
+    private boolean continuesLoss(Run run, Deque<Run> runs, Key key, int leader) {
+        Loss before = ofLogs.get(key);
+        return before != null
+                && before.node() == leader
+                && runs.stream()
+                        .anyMatch(each ->
+                                each.missing > 0
+                                        && each.epoch == run.epoch
+                                        && each.client.equals(run.client));
     }
 
     /// The number of the run's records that the log lacks. A record is identified by its offset and
