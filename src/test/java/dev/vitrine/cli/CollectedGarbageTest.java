@@ -26,14 +26,15 @@ final class CollectedGarbageTest {
     /// Larger than the young generation, so the JVM puts it into the old one.
     private static final int LARGE_BYTES = 100 << 20;
 
-    /// Runs a command, drops a large array, and waits until that is collected.
+    /// Drops a large array, runs a command, and waits until the array is collected. The array comes
+    /// first: a collection during its allocation would count it as live.
     static final class Littering {
         private Littering() {}
 
         static void main() throws InterruptedException {
-            VitrineCommand.runOnConsole(new String[] {"--version"});
             ReferenceQueue<byte[]> collected = new ReferenceQueue<>();
             Reference<byte[]> garbage = new WeakReference<>(new byte[LARGE_BYTES], collected);
+            VitrineCommand.runOnConsole(new String[] {"--version"});
             collected.remove(PATIENCE.toMillis());
             System.out.println(garbage.refersTo(null) ? "collected" : "kept");
         }
