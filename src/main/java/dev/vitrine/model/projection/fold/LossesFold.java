@@ -200,7 +200,7 @@ final class LossesFold implements Copyable {
         Deque<Run> runs = acknowledged.get(id);
         PartitionView partition = runs == null ? null : topics.partition(id);
         ReplicaView log = partition == null ? null : partition.log(partition.leader());
-        if (runs == null || log == null) {
+        if (runs == null || partition == null || log == null) {
             return;
         }
         for (Run run : runs) {
